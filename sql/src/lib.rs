@@ -18,6 +18,7 @@ pub mod server;
 pub use embedded::{
     check::{check, starting_tables},
     database::{Database, Failure},
+    in_turn::{InTurn, in_turn},
     schedules::{
         NoSchedules, SCHEDULE_STATES_MAX, ScheduleEnd, ScheduleState, ScheduledStatement,
         Transition, schedules,

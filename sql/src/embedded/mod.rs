@@ -6,6 +6,7 @@ mod column;
 mod compile;
 mod contents;
 pub(crate) mod database;
+pub(crate) mod in_turn;
 mod list;
 mod model;
 mod queries;

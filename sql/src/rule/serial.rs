@@ -30,7 +30,7 @@ pub(crate) struct Serial {
     /// The result after each worker.
     pub(crate) results: Vec<Found>,
     /// After the last of them, as the engine that has run them numbers it.
-    pub(super) content: Content,
+    pub(crate) content: Content,
 }
 
 impl Serial {

@@ -14,7 +14,7 @@ pub use text::{ColouredLine, Colours, Words, code_spans, comment_start, phrases}
 pub use timeline::{
     case::{WrongStep, step_events},
     denied::denied_writes,
-    expect::{ClaimError, holds},
+    expect::{ClaimError, goes_wrong, holds},
     fact::{fact, handle},
     lines::{lines_changed, meanings},
     names::{has_name, rename},

@@ -25,14 +25,15 @@ export function standings(course: Element): Standing[] {
   const kept = new Map(all());
   return [...course.querySelectorAll<HTMLElement>("[data-lesson]")].map((element, place) => {
     const id = element.dataset["lesson"] ?? "";
-    const items = wordsIn(element.dataset["items"]);
+    // Each question's id, and then those of the questions that it has replaced.
+    const items = wordsIn(element.dataset["items"]).map((ids) => ids.split("/"));
     const levels = wordsIn(element.dataset["levels"]);
     // The one question of the earlier quiz stands for all of today's.
     const isEarlier = hasDoneEarlierQuiz(id);
     const questions = isEarlier ? 1 : items.length;
-    const unanswered = isEarlier ? [] : items.filter((item) => !kept.has(answerKey(id, item)));
+    const unanswered = isEarlier ? [] : items.filter((ids) => !ids.some((item) => kept.has(answerKey(id, item))));
     const unsolved = levels.filter((level) => levelProgress(level) !== "solved");
-    const left = [...unanswered.map((item) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
+    const left = [...unanswered.map(([item]) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
     const tasks = questions + levels.length;
     return {
       element,

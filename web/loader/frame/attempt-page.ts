@@ -86,6 +86,8 @@ let arranged: { asked: string; undo: () => void } | undefined;
 
 // Has the page show these questions and no others. A host's attempt may follow the one that the browser has kept.
 export function showQuestions(asked: string[], tools: Tools): void {
+  // Without this mark, a self-test chooses its questions by what the browser has kept.
+  document.body.dataset["attempt"] = "";
   if (asked.join() === (arranged?.asked ?? pageQuestions().current.join())) return;
   arranged?.undo();
 

@@ -11,7 +11,8 @@ const FIGURE_HEIGHT = 460;
 export function onThisPage(props: { selfTest?: object }, isGuest: boolean): object {
   const page = document.body.dataset["linkPage"];
   const home = page && new URL(`${page}../`, location.href).href;
-  if (props.selfTest) return { ...props, home, selfTest: { ...props.selfTest, isGuest } };
+  const hasAttempt = "attempt" in document.body.dataset;
+  if (props.selfTest) return { ...props, home, selfTest: { ...props.selfTest, isGuest, hasAttempt } };
   // A class's vote isn't the teacher's belief, so it moves no card.
   return document.querySelector("[data-slides]") ? { ...props, home, topics: [] } : { ...props, home };
 }
@@ -36,7 +37,7 @@ export function followQuizzes(isGuest: boolean, ready: Promise<unknown>): void {
   // Before the quiz hears of the click, and replaces the button.
   addEventListener("click", hear, { capture: true });
   addEventListener("fencelab-quiz-screen", ({ target }) => showScreen(target as Element));
-  addEventListener("toggle", ({ target }) => showFailure(target as Element), { capture: true });
+  addEventListener("toggle", ({ target }) => showCard(target as Element), { capture: true });
   addEventListener("hashchange", () => open(location.hash));
   open(location.hash);
   const resultPage = document.querySelector<Island>(".quiz-page fencelab-quiz");
@@ -97,13 +98,12 @@ function showScreen(quiz: Element): void {
   enter(question ? question.querySelector(".fl-title") : quiz.querySelector(".fl-result-head"));
 }
 
-// After "Watch it fail", brings the picture and the fix into view, as far as they fit below those words.
-function showFailure(opened: Element): void {
-  const figure = opened.matches(".fl-watch[open]") && opened.querySelector(".fl-alive > *");
-  if (!figure) return;
-  const fixHeight = opened.querySelector(".fl-belief-fix")?.clientHeight ?? 0;
-  const hidden = figure.getBoundingClientRect().top + FIGURE_HEIGHT + fixHeight + 4 * MARGIN - innerHeight;
-  if (hidden > 0) scrollBy(0, Math.min(hidden, opened.getBoundingClientRect().top));
+// An opened card is about a screen high, and its figure isn't drawn yet. So the card's title moves up to make room.
+function showCard(opened: Element): void {
+  const card = opened.matches("[open]") && opened.querySelector(":scope > .fl-card");
+  if (!card) return;
+  const hidden = opened.getBoundingClientRect().bottom + MARGIN - innerHeight;
+  if (hidden > 0) scrollBy(0, Math.min(hidden, opened.getBoundingClientRect().top - MARGIN));
 }
 
 function showStart(question: Element): void {

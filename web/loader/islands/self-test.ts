@@ -31,9 +31,11 @@ export function followSelfTest(isGuest: boolean): void {
 // A reader who comes back shouldn't start on the first question again while the quiz wakes up.
 function hideIfAnswered(early: HTMLElement): void {
   const lesson = early.closest<HTMLElement>("[data-lesson]")?.dataset["lesson"];
-  const key = `fencelab:1:${lesson}:quiz:${early.dataset["item"]}`;
+  // The reader's attempt may have begun with another question. No question's id begins with a dot.
+  const prefix = `fencelab:1:${lesson}:quiz:`;
+  const isAnswer = (key: string): boolean => key.startsWith(prefix) && !key.startsWith(`${prefix}.`);
   try {
-    early.toggleAttribute("data-answered", localStorage.getItem(key) !== null);
+    early.toggleAttribute("data-answered", Object.keys(localStorage).some(isAnswer));
   } catch {
     // Storage is blocked, so the test starts from the beginning.
   }

@@ -9,6 +9,7 @@ mod denied;
 mod embeds;
 mod exercises;
 mod explored;
+mod fixes;
 mod guessing;
 mod languages;
 mod levels;
@@ -16,6 +17,8 @@ mod links;
 mod minutes;
 mod pages;
 mod placed;
+mod promise;
+mod proof;
 mod report;
 mod self_tests;
 mod sentences;
@@ -23,6 +26,7 @@ mod steps;
 mod syntax;
 mod teach;
 mod terms;
+mod turns;
 mod words;
 
 use crate::{
@@ -70,6 +74,7 @@ fn report(folder: &Path, author: Author) -> Report {
         // What is borrowed is checked by this project's tests.
         borrow::complete(&mut book)?;
         beliefs::check(&book, folder, &mut report);
+        fixes::check(&book, &mut report);
         pages::check(&book, &mut report);
         embeds::check(&book, &mut report);
         links::check(&book, &mut report);

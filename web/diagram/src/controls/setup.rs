@@ -52,6 +52,9 @@ pub struct Setup {
     pub hides_outcome: bool,
     /// What the author says about an outcome, in place of our general sentence. Each is keyed by the outcome's word.
     pub sentences: Vec<(String, String)>,
+    /// What a question's fix promises. It's the headline of every outcome, since the build has checked that it holds.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub promise: String,
     /// The event of each step, if the figure is a case.
     #[serde(skip)]
     pub steps: Vec<EventId>,

@@ -87,6 +87,26 @@ pub(super) fn diff(old: &str, new: &str) -> String {
     shown
 }
 
+/// All lines of two listings, each after a `-` if only `old` has it, a `+` if only `new` has it, or else a space.
+#[must_use]
+pub fn whole_diff(old: &str, new: &str) -> String {
+    let old: String = old.lines().flat_map(|line| [line.trim_end(), "\n"]).collect();
+    let new: String = new.lines().flat_map(|line| [line.trim_end(), "\n"]).collect();
+    let old_lines: Vec<_> = old.split_inclusive('\n').collect();
+    let new_lines: Vec<_> = new.split_inclusive('\n').collect();
+
+    let mut shown = String::new();
+    let mut next = 0;
+    for Change { removed, added } in changes(&old, &new) {
+        shown.extend(old_lines[next..removed.start].iter().map(|line| format!(" {line}")));
+        next = removed.end;
+        shown.extend(old_lines[removed].iter().map(|line| format!("-{line}")));
+        shown.extend(new_lines[added].iter().map(|line| format!("+{line}")));
+    }
+    shown.extend(old_lines[next..].iter().map(|line| format!(" {line}")));
+    shown
+}
+
 /// The lines of `old` that `new` replaces or removes, or puts others in front of. Indentation doesn't count.
 pub(super) fn changed_lines(old: &str, new: &str) -> Vec<usize> {
     let line_count = old.lines().count();

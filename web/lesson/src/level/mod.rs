@@ -12,6 +12,8 @@ mod tests;
 
 #[cfg(feature = "level-files")]
 pub use file::{LevelFile, Mistake, terms};
+#[cfg(feature = "level-files")]
+pub use listing::whole_diff;
 
 use crate::text::Words;
 use fencelab::{

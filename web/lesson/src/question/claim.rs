@@ -1,6 +1,6 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::{choice::Choice, texts::Texts};
+use super::{choice::Choice, fix::Fix, texts::Texts};
 use crate::text::{Colours, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -18,6 +18,9 @@ pub struct Claim<Text = Words> {
     pub is_pseudocode: bool,
     /// The figure that follows the right answer, as `PAGE/NAME`.
     pub figure: Option<String>,
+    /// What makes up for a wrong claim, if its author has written that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fix: Option<Fix<Text>>,
     /// What decides whether the colleague is right. Only the build has it.
     #[serde(skip)]
     pub proof: Proof,
@@ -60,10 +63,14 @@ impl<Text> Claim<Text> {
         self.options.iter().find(|option| option.choice.id == choice.id)
     }
 
+    /// Whether the colleague is right.
+    pub fn is_true(&self) -> bool {
+        self.options.iter().any(|option| option.is_right && option.agrees)
+    }
+
     /// Whether this choice has the yes or no of the right option, whatever its reason.
     pub fn has_right_verdict(&self, choice: &Choice<Text>) -> bool {
-        let key = self.options.iter().find(|option| option.is_right);
-        self.option(choice).zip(key).is_some_and(|(own, key)| own.agrees == key.agrees)
+        self.option(choice).is_some_and(|option| option.agrees == self.is_true())
     }
 }
 
@@ -71,9 +78,12 @@ impl Claim {
     /// Hands its texts to the check for missing translations.
     pub(super) fn list_texts<'a>(&'a self, texts: &mut Texts<'a>) {
         // Without `..`, so that a new text isn't forgotten. A listing needs no translation.
-        let Self { says, options, code: _, colours: _, is_pseudocode: _, figure: _, proof: _ } =
+        let Self { says, options, fix, code: _, colours: _, is_pseudocode: _, figure: _, proof: _ } =
             self;
         texts.needed.push(says);
+        if let Some(fix) = fix {
+            fix.list_texts(texts);
+        }
         for option in options {
             // After the right answer, the question's `explain` is enough.
             let list = if option.is_right { &mut texts.optional } else { &mut texts.reasons };
@@ -93,6 +103,7 @@ impl Claim {
             colours: self.colours.clone(),
             is_pseudocode: self.is_pseudocode,
             figure: self.figure.clone(),
+            fix: self.fix.as_ref().map(|fix| fix.in_lang(lang)),
             proof: self.proof.clone(),
             options: options.collect(),
         }

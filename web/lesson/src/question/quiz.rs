@@ -217,6 +217,7 @@ impl<Text> Question<Text> {
         let mut figures: Vec<_> = self.choices().into_iter().flat_map(|own| &own.figure).collect();
         if let Kind::Claim(claim) = &self.kind {
             figures.extend(&claim.figure);
+            figures.extend(claim.fix.as_ref().map(|fix| &fix.figure));
         }
         figures
     }

@@ -42,6 +42,10 @@ pub(super) fn earlier_beliefs(self_test: &str) -> String {
     answer(self_test, ".earlier-beliefs")
 }
 
+pub(super) fn test_questions(self_test: &str) -> String {
+    answer(self_test, ".questions")
+}
+
 pub(super) fn interview(lesson: &str) -> String {
     format!("{PROGRESS}{lesson}:interview:answer")
 }

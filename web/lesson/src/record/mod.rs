@@ -7,6 +7,7 @@ mod card;
 mod interview;
 pub mod key;
 mod level;
+mod self_test;
 mod stars;
 #[cfg(test)]
 mod tests;
@@ -16,6 +17,7 @@ pub use answer::{StoredAnswer, earlier_beliefs, save_earlier_beliefs};
 pub use card::{Ladder, StoredCard, missed_point, parts_of_pick, pick_id};
 pub use interview::{InterviewAnswer, InterviewStage};
 pub use level::{ChallengeProgress, LevelProgress, LevelStage};
+pub use self_test::TestForm;
 pub use stars::{Move, Star, Stars};
 pub use text::{KeptText, SqlDraft, TabVisit, TextSource};
 

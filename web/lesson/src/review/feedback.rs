@@ -40,10 +40,20 @@ pub struct ListedTopic {
     pub points: BTreeMap<String, String>,
 }
 
-/// A figure of the site, as the JSON that its island reads.
+/// A figure of the site.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct FigureView {
+    /// What it draws.
+    #[serde(flatten)]
+    pub data: FigureData,
+    /// Whether something goes wrong in it, as it opens.
+    pub fails: bool,
+}
+
+/// The JSON that a figure's island reads.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum FigureView {
+pub enum FigureData {
     /// Lanes over time.
     Timeline(String),
     /// The statements of two connections.

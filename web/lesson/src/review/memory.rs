@@ -60,6 +60,11 @@ impl<Cards: Store> Memory<Cards> {
         self.card(&topic.id).map_or(Vec::new(), |card| card.questions_among(&topic.stated_by))
     }
 
+    /// The [option](crate::record::pick_id) with which the reader has last named a belief.
+    pub fn last_pick(&self, topic: &TopicView) -> Option<String> {
+        self.card(&topic.id)?.picks.into_iter().rfind(|pick| topic.stated_by.contains(pick))
+    }
+
     /// Makes a topic due after a mistake in a level, or an interview answer that left this `point` out.
     /// Returns whether that could be saved.
     pub fn missed(&self, topic: &str, point: Option<String>) -> bool {

@@ -6,7 +6,7 @@ mod memory;
 mod next;
 mod topic;
 
-pub use feedback::{BeliefView, FigureView, ListedTopic, Section};
+pub use feedback::{BeliefView, FigureData, FigureView, ListedTopic, Section};
 pub use ladder::DAYS_MAX;
 pub use memory::{CheckedAnswer, Memory};
 pub use topic::TopicView;

@@ -2,9 +2,9 @@
 
 use crate::{bilingual, text::Words};
 use fencelab::{
-    say,
+    Headline, say,
     timeline::{Parsed, ast::FinalClaim, parse},
-    verdict::Checked,
+    verdict::{Checked, Impact},
     wording::Lang,
 };
 use std::{error::Error, fmt};
@@ -30,6 +30,14 @@ impl Error for ClaimError {}
 /// When timeline and claim together can't be parsed, or the claim has no `expect` line.
 pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
     Ok(checked(timeline, claim)?.1.iter().all(|claim| claim.passed))
+}
+
+/// Whether the run of a timeline has a harm or a risk.
+#[must_use]
+pub fn goes_wrong(timeline: &str) -> bool {
+    let parsed = parse(timeline);
+    let headline = Headline::of(&parsed, &fencelab::run(&parsed.timeline));
+    matches!(headline.impact(), Impact::Harm | Impact::Risk)
 }
 
 /// The `expect` lines of a claim about a timeline, parsed.

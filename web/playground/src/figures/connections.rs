@@ -18,6 +18,9 @@ pub struct ConnectionsData {
     pub scripts: Vec<ScriptView>,
     /// The order that the steps tell: for each turn, its place among the first script's choices.
     pub story: Vec<usize>,
+    /// What a question's fix promises. It takes the place of the sentence at the end.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub promise: String,
     /// The page's script reads these from the static list.
     #[serde(default, skip_serializing)]
     pub steps: Vec<CaseStep>,

@@ -37,6 +37,21 @@ pub fn whole(code: &str, colours: &Colours) -> Html {
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
 }
 
+/// A patch: lines that each begin with `+`, `-` or a space.
+pub fn diff(diff: &str, colours: &Colours) -> Html {
+    let depth = |line: &str| line[1..].len() - line[1..].trim_start_matches(' ').len();
+    let common = diff.lines().map(depth).min().unwrap_or(0);
+    let lines = diff.lines().map(|text| {
+        let (class, sign) = match &text[..1] {
+            "+" => ("fl-added", "+"),
+            "-" => ("fl-removed", "−"),
+            _ => ("", " "),
+        };
+        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], colours)
+    });
+    html! { <ol class="fl-listing fl-diff" translate="no">{ each(lines) }</ol> }
+}
+
 /// A worker's name on a badge of its colour, as in a figure.
 pub fn marker(name: &str, colour: u32) -> Html {
     html! { <b class="fl-marker" data-colour={colour.to_string()}><span>{ name }</span></b> }

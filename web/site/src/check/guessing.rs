@@ -14,6 +14,9 @@ use std::{collections::BTreeMap, path::Path};
 /// By how many points of 100 a strategy may beat chance.
 const LEAD_MAX: f64 = 10.0;
 
+/// The same for the gloomiest "no" of claims. That is often the truth about a lock, and one question of ten is 10 points.
+const GLOOMIEST_NO_LEAD_MAX: f64 = 15.0;
+
 const LABELS: &str = "gloomiest.toml";
 
 /// The options that sound worst, by lesson and question.
@@ -24,6 +27,8 @@ type Labels = BTreeMap<String, BTreeMap<String, Vec<String>>>;
 struct Offer {
     length: usize,
     is_gloomiest: bool,
+    /// In a claim: whether it's the "no" that sounds worst.
+    is_gloomiest_no: bool,
     is_right: bool,
     /// In a claim: whether it says yes, and how many options say the same.
     agrees: Option<bool>,
@@ -59,6 +64,12 @@ fn strategies() -> [(Words, Strategy); 8] {
     ]
 }
 
+fn gloomiest_no() -> (Words, Strategy) {
+    (bilingual!(zh: "最悲观的“不对”", en: "the gloomiest “no”"), |offer| {
+        offer.is_gloomiest_no.into()
+    })
+}
+
 /// Checks the predictions, the questions on pages, those of the review and the claims, each across all lessons,
 /// and each self-test by itself.
 pub fn check(book: &Book, folder: &Path, report: &mut Report) {
@@ -68,10 +79,12 @@ pub fn check(book: &Book, folder: &Path, report: &mut Report) {
     };
     for lang in book.langs.iter().copied() {
         for (group, questions) in groups(book, &labels, lang, report) {
-            for (Words { zh, en }, strategy) in strategies() {
+            let limited = strategies().into_iter().map(|strategy| (strategy, LEAD_MAX));
+            let limited = limited.chain([(gloomiest_no(), GLOOMIEST_NO_LEAD_MAX)]);
+            for ((Words { zh, en }, strategy), lead_max) in limited {
                 report.counts.add("blind strategies", 1);
                 let (got, chance) = (score(&questions, strategy), score(&questions, |_| 0));
-                if got > chance + LEAD_MAX {
+                if got > chance + lead_max {
                     report.problem(
                         format!("{group} ({})", lang.as_tag()),
                         bilingual!(
@@ -96,7 +109,8 @@ fn groups<'b>(
         for (group, item) in questions(lesson).filter(|(_, item)| item.has_options()) {
             let gloomiest = labels.get(&lesson.id).and_then(|it| it.get(&item.id));
             let offers = offers(item, gloomiest.map_or(&[], Vec::as_slice), lang);
-            if !is_claim(item) && !offers.iter().any(|it| it.is_gloomiest) {
+            let has_no = offers.iter().any(|offer| offer.agrees != Some(true));
+            if has_no && !offers.iter().any(|offer| offer.is_gloomiest || offer.is_gloomiest_no) {
                 report.problem(
                     format!("{LABELS}: {}: {}", lesson.id, item.id),
                     bilingual!(zh: "写上听起来最坏的选项", en: "name the option that sounds worst"),
@@ -137,9 +151,13 @@ fn offers(item: &Question, gloomiest: &[String], lang: Lang) -> Vec<Offer> {
         Kind::Claim(claim) => claim.option(choice).map(|option| option.agrees),
         _ => None,
     };
+    // A claim's only "no" needs no label.
+    let no_count = choices.iter().filter(|choice| agrees(choice) == Some(false)).count();
     let offers = choices.iter().map(|choice| Offer {
         length: choice.text.in_lang(lang).chars().count(),
-        is_gloomiest: gloomiest.contains(&choice.id),
+        is_gloomiest: !is_claim(item) && gloomiest.contains(&choice.id),
+        is_gloomiest_no: agrees(choice) == Some(false)
+            && (no_count == 1 || gloomiest.contains(&choice.id)),
         is_right: item.is_right(choice),
         agrees: agrees(choice),
         same_verdict: choices.iter().filter(|other| agrees(other) == agrees(choice)).count(),
@@ -180,6 +198,7 @@ mod tests {
         let offer = |length, is_right| Offer {
             length,
             is_gloomiest: is_right,
+            is_gloomiest_no: is_right,
             is_right,
             agrees: Some(!is_right),
             same_verdict: 1,
@@ -188,5 +207,6 @@ mod tests {
             [vec![offer(9, true), offer(5, false)], vec![offer(7, true), offer(7, false)]];
         let scores = strategies().map(|(_, strategy)| score(&questions, strategy).to_string());
         assert_eq!(scores, ["75", "25", "100", "0", "100", "0", "50", "50"]);
+        assert_eq!(score(&questions, gloomiest_no().1).to_string(), "100");
     }
 }

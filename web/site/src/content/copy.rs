@@ -137,7 +137,7 @@ fn copy_data(
     {
         files.insert(Path::new(id).join(name_of(file)), course.text(file)?);
     }
-    let mut data = adapted(&course.text(&from.join("lesson.toml"))?, langs);
+    let mut data = adapted(&without_replaced(&course.text(&from.join("lesson.toml"))?), langs);
     // Files from elsewhere in the repository come along.
     while let Some((span, path)) = path_in_repository(&data) {
         let text = course.text(Path::new(&path))?;
@@ -152,6 +152,38 @@ fn copy_data(
     let ours = ["id", "former_sections", "former_levels", "former_stars"];
     files.insert(Path::new(id).join("lesson.toml"), toml_file::without_keys(&data, &ours));
     Ok(())
+}
+
+/// A `lesson.toml` without its replaced questions, which no reader of a copy has answered.
+fn without_replaced(text: &str) -> String {
+    let Ok(table) = DeTable::parse(text) else { return text.to_owned() };
+    let document = DeValue::Table(table.into_inner());
+    let is_replaced = |item: &Spanned<DeValue<'_>>| item.get_ref().get("replaced_by").is_some();
+
+    let mut cuts = Vec::new();
+    for quiz in tables(&document, "quiz") {
+        let items = tables(quiz.get_ref(), "items");
+        if items.iter().all(is_replaced) {
+            cuts.push(quiz);
+        } else {
+            cuts.extend(items.iter().filter(|item| is_replaced(item)));
+        }
+    }
+
+    let mut text = text.to_owned();
+    for cut in cuts.into_iter().rev() {
+        // The span of a table is only that of its header.
+        let ends = toml_file::descendants(cut.get_ref()).into_iter().map(|value| value.span().end);
+        let start = text[..cut.span().start].trim_end().len();
+        text.replace_range(start..ends.max().unwrap_or(cut.span().end), "");
+    }
+    text
+}
+
+/// The tables that `[[key]]` begins.
+fn tables<'a, 't>(parent: &'a DeValue<'t>, key: &str) -> &'a [Spanned<DeValue<'t>>] {
+    let array = parent.get(key).and_then(|value| value.get_ref().as_array());
+    array.map_or(&[], |array| array)
 }
 
 /// A string of a TOML file that is a path from the repository's root: its span, and the path

@@ -10,7 +10,7 @@ use crate::{
         layout,
         prose::{Directive, Heading, Prose},
         questions::{self, PredictFile, QuizFile},
-        spot,
+        replaced, spot,
         sql::{self, SqlFile, Statement},
     },
     problem::Problem,
@@ -60,6 +60,8 @@ pub struct Lesson {
     pub covers_until: BTreeMap<String, String>,
     /// Its quizzes, by name.
     pub quizzes: BTreeMap<String, Quiz>,
+    /// For each question that has been replaced, the id of the one in its place.
+    pub successors: BTreeMap<String, String>,
     /// The ids of levels that it no longer shows, for attempts that began with them.
     pub former_levels: Vec<String>,
     /// Those of them whose star is still the lesson's star.
@@ -148,17 +150,18 @@ impl Lesson {
     /// Turns `figure = "NAME"` into `PAGE/NAME`, because the review shows a question away from its page.
     pub fn qualify_figures(&mut self) {
         let page = self.id.clone();
-        let qualify = |figure: &mut Option<String>| {
-            if let Some(name) = figure.as_mut().filter(|name| !name.contains('/')) {
+        let qualify = |name: &mut String| {
+            if !name.contains('/') {
                 *name = format!("{page}/{name}");
             }
         };
         for item in self.items_mut() {
             for choice in item.choices_mut() {
-                qualify(&mut choice.figure);
+                choice.figure.iter_mut().for_each(qualify);
             }
             if let Kind::Claim(claim) = &mut item.kind {
-                qualify(&mut claim.figure);
+                claim.figure.iter_mut().for_each(qualify);
+                claim.fix.iter_mut().for_each(|fix| qualify(&mut fix.figure));
             }
         }
     }
@@ -412,6 +415,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
             return Err(twice(&path, &item.id));
         }
     }
+    let successors = file.quiz.iter().flat_map(QuizFile::successors).collect();
     let mut quizzes = BTreeMap::new();
     for quiz in file.quiz {
         let quiz = questions::quiz(&folder, quiz)?;
@@ -452,7 +456,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         prose[lang as usize].name_sections(&file.former_sections);
     }
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
-    Ok(Lesson {
+    let mut lesson = Lesson {
         id,
         file: path,
         title,
@@ -468,6 +472,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         embedded_predictions,
         covers_until,
         quizzes,
+        successors,
         former_levels: file.former_levels,
         former_stars: file.former_stars,
         former_predictions: file.former_predictions,
@@ -479,7 +484,9 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         sources,
         attachments,
         prose,
-    })
+    };
+    replaced::connect(&mut lesson)?;
+    Ok(lesson)
 }
 
 fn read_prose(

@@ -2,6 +2,7 @@
 
 mod choice;
 mod file;
+mod fix;
 
 use crate::{
     content::{
@@ -66,6 +67,13 @@ pub struct QuizFile {
     #[serde(default)]
     names: BTreeMap<String, Words>,
     items: Vec<QuestionFile>,
+}
+
+impl QuizFile {
+    /// The id of each question that has been replaced, with that of its successor.
+    pub fn successors(&self) -> impl Iterator<Item = (String, String)> {
+        self.items.iter().filter_map(|item| Some((item.id.clone(), item.replaced_by.clone()?)))
+    }
 }
 
 /// Reads a prediction about one of the lesson's timelines.

@@ -1,7 +1,7 @@
 //! Puts the states of a figure of connections into words.
 
 use crate::content::connections::{Connections, ScheduledScript};
-use fencelab::{printable::visible, say, verdict::Impact, wording::Lang};
+use fencelab::{pick, printable::visible, say, verdict::Impact, wording::Lang};
 use fencelab_lesson::sql::{
     challenge::Table,
     connections::{Connection, LogEntry, ScriptView, StateView, Turn},
@@ -11,7 +11,10 @@ use fencelab_sql::{
     EventKind, Lock, Rows, ScheduleEnd, ScheduleState, ScheduledStatement, Transition, Values,
     wording,
 };
-use std::collections::{BTreeSet, VecDeque};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet, VecDeque},
+};
 
 /// `story` is the order that the steps tell.
 pub fn data(
@@ -26,7 +29,7 @@ pub fn data(
         None => usual_task(lang),
     };
     let scripts = figure.scripts.iter().map(|script| script_view(script, lang)).collect();
-    ConnectionsData { lang, id, ask, scripts, story, steps, still: false }
+    ConnectionsData { lang, id, ask, scripts, story, steps, promise: String::new(), still: false }
 }
 
 fn usual_task(lang: Lang) -> String {
@@ -38,8 +41,8 @@ pub fn after_answer(figure: &Connections, lang: Lang) -> ConnectionsData {
     let script = &figure.scripts[0];
     let story = shortest_order(script, |state| impact(script, state) == Impact::Harm)
         .or_else(|| shortest_order(script, |state| impact(script, state) == Impact::Risk))
-        // A script that holds is best seen where it turns somebody away.
-        .or_else(|| shortest_order(script, |state| !state.rejected.is_empty()))
+        // A script that holds is best seen where it turns somebody away at the last moment.
+        .or_else(|| latest_rejection(script, 0, &mut BTreeMap::new()))
         .or_else(|| shortest_order(script, |_| true))
         .unwrap_or_default();
 
@@ -51,6 +54,34 @@ pub fn after_answer(figure: &Connections, lang: Lang) -> ConnectionsData {
         }
     }
     data
+}
+
+/// Whether some order of its first script has a harm or a risk.
+pub fn goes_wrong(figure: &Connections) -> bool {
+    let script = &figure.scripts[0];
+    script.states.iter().any(|state| impact(script, state) != Impact::Fine)
+}
+
+/// The longest order from the state in this place that ends with a rejected worker. `known` has those of other states.
+fn latest_rejection(
+    script: &ScheduledScript,
+    place: usize,
+    known: &mut BTreeMap<usize, Option<Vec<usize>>>,
+) -> Option<Vec<usize>> {
+    let state = &script.states[place];
+    if state.end.is_some() {
+        return (!state.rejected.is_empty()).then(Vec::new);
+    }
+    if let Some(order) = known.get(&place) {
+        return order.clone();
+    }
+
+    let orders = state.transitions.iter().enumerate().filter_map(|(choice, transition)| {
+        Some([vec![choice], latest_rejection(script, transition.to, known)?].concat())
+    });
+    let longest = orders.min_by_key(|order| Reverse(order.len()));
+    known.insert(place, longest.clone());
+    longest
 }
 
 fn is_one_transaction(script: &ScheduledScript) -> bool {
@@ -212,8 +243,11 @@ fn sentence(
     lang: Lang,
 ) -> String {
     let tables = state.tables.iter().zip(&script.states[0].tables);
-    let changes =
-        differences(tables.map(|(now, first)| (now.name.as_str(), &now.rows, &first.rows)), lang);
+    let changes = differences(
+        tables.map(|(now, first)| (now.name.as_str(), &now.rows, &first.rows)),
+        Tense::Is,
+        lang,
+    );
     let mut rows = String::new();
     for worker in &state.rejected {
         let name = visible(&script.exercise.workers[*worker].name);
@@ -231,41 +265,55 @@ fn sentence(
         }
         ScheduleEnd::Right => rows,
         ScheduleEnd::Forbidden => {
-            say!(lang, zh: "{rows}这是不允许出现的。", en: "{rows} That must never happen.")
+            say!(lang, zh: "{rows}数据出错了。", en: "{rows} That must never happen.")
         }
         ScheduleEnd::Wrong { result, right } => {
             let name = say!(lang, zh: "结果", en: "the result");
-            let right = differences(
-                right.iter().zip(result).map(|(right, result)| (name.as_str(), right, result)),
-                lang,
-            );
+            let parts =
+                right.iter().zip(result).map(|(right, result)| (name.as_str(), right, result));
+            let right = differences(parts, Tense::Should, lang);
             if right.is_empty() {
                 say!(lang, zh: "{rows}轮流执行不会是这个结果。", en: "{rows} Taking turns couldn't end like that.")
-            } else if script.exercise.lock == Lock::None {
-                say!(lang, zh: "{rows}要是轮流执行，{right}。", en: "{rows} When they take turns, {right}.")
             } else {
-                say!(lang, zh: "{rows}正确的结果：{right}。", en: "{rows} In the right result, {right}.")
+                say!(lang, zh: "{rows}可是{right}。", en: "{rows} But {right}.")
             }
         }
     }
 }
 
+/// Whether rows are as a phrase says, or only should be.
+#[derive(Clone, Copy)]
+enum Tense {
+    Is,
+    Should,
+}
+
 /// Takes each table's name, its rows, and other rows. Says how the first differ: `price is 90 and fence is 41`.
 fn differences<'a>(
     tables: impl Iterator<Item = (&'a str, &'a Rows, &'a Rows)>,
+    tense: Tense,
     lang: Lang,
 ) -> String {
+    let (has, is) = match tense {
+        Tense::Is => (pick!(lang, zh: "有", en: "has"), pick!(lang, zh: "变成了", en: "is")),
+        Tense::Should => (
+            pick!(lang, zh: "本该有", en: "should have"),
+            pick!(lang, zh: "本该是", en: "should be"),
+        ),
+    };
     let mut phrases = Vec::new();
     for (name, own, other) in tables {
         let count = own.rows.len();
         if count != other.rows.len() {
             let plural = if count == 1 { "" } else { "s" };
-            phrases.push(say!(lang, zh: "{name}有{count}行", en: "{name} has {count} row{plural}"));
+            phrases.push(
+                say!(lang, zh: "{name}{has}{count}行", en: "{name} {has} {count} row{plural}"),
+            );
             continue;
         }
         for (row, marks) in own.rows.iter().zip(own.new_cells(other)) {
             let cells = own.columns.iter().zip(row).zip(marks).filter(|(_, differs)| *differs);
-            phrases.extend(cells.map(|((column, value), _)| say!(lang, zh: "{column}是{value}", en: "{column} is {value}")));
+            phrases.extend(cells.map(|((column, value), _)| say!(lang, zh: "{column}{is}{value}", en: "{column} {is} {value}")));
         }
     }
 

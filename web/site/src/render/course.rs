@@ -6,7 +6,7 @@ use crate::content::{
     book::{Author, Book},
     lesson::Lesson,
     level::{self, Filed},
-    takeaway,
+    replaced, takeaway,
 };
 use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
@@ -48,8 +48,10 @@ pub fn test_label(test: &Lesson, lang: Lang) -> String {
     say!(lang, zh: "自测：{title}", en: "Quiz: {title}")
 }
 
+/// The ids of a lesson's questions. After a slash come those that a question has replaced, whose answers count for it.
 pub fn item_ids(lesson: &Lesson) -> String {
-    lesson.asked().map(|item| item.id.as_str()).collect::<Vec<_>>().join(" ")
+    let ids = lesson.asked().map(|item| replaced::lineage(lesson, &item.id).join("/"));
+    ids.collect::<Vec<_>>().join(" ")
 }
 
 pub fn level_ids(lesson: &Lesson, book: &Book, lang: Lang) -> String {

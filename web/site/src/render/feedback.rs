@@ -1,15 +1,18 @@
 //! Gives a quiz the beliefs and figures that follow its answers. They may come from any page of the site.
 
 use crate::{
-    content::{belief::Belief, book::Book, figure, folder, lesson::Lesson, reading_time, topic},
+    content::{
+        belief::Belief, book::Book, figure, folder, lesson::Lesson, link, reading_time, topic,
+    },
     problem::Problem,
     render::connections,
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{
-    question::{Choice, Kind, Question},
-    review::{BeliefView, FigureView, Section},
+    goes_wrong,
+    question::{Choice, Claim, Kind, Question},
+    review::{BeliefView, FigureData, FigureView, Section},
 };
 use fencelab_playground::{FigureProps, QuizData};
 use serde_json::json;
@@ -20,9 +23,16 @@ use std::collections::BTreeSet;
 /// # Errors
 /// When a timeline can't be read, or lacks what its author chose for its figure.
 pub fn add_to(data: &mut QuizData, book: &Book) -> Result<(), Problem> {
+    let paths = book.paths();
+    for question in data.quiz.items.iter_mut().chain(&mut data.unasked) {
+        if let Kind::Claim(Claim { fix: Some(fix), .. }) = &mut question.kind {
+            fix.link.take_if(|to| !leads_somewhere(to, &paths));
+        }
+    }
+
     let mut belief_ids = BTreeSet::new();
     let mut names = BTreeSet::new();
-    for question in &data.quiz.items {
+    for question in data.quiz.items.iter().chain(&data.unasked) {
         belief_ids.insert(&question.misconception);
         names.extend(question.figures().into_iter().cloned());
         for choice in question.choices() {
@@ -38,6 +48,11 @@ pub fn add_to(data: &mut QuizData, book: &Book) -> Result<(), Problem> {
         data.beliefs.insert(belief.id.clone(), belief_view(belief, book, data.lang));
     }
     add_figures(data, names, book)
+}
+
+/// A copied lesson may name a page of the course that its site doesn't have.
+fn leads_somewhere(to: &str, paths: &[String]) -> bool {
+    to.starts_with("https://") || link::page(to, "").is_some_and(|page| paths.contains(&page))
 }
 
 fn has_own_picture(question: &Question<String>, choice: &Choice<String>) -> bool {
@@ -123,7 +138,8 @@ fn figure_view(name: &str, book: &Book, lang: Lang) -> Result<Option<FigureView>
 fn of_page(page: &Lesson, name: &str, lang: Lang) -> Result<FigureView, Problem> {
     if let Some(figure) = page.connections.get(name) {
         let data = connections::after_answer(figure, lang);
-        return Ok(FigureView::Connections(json!(data).to_string()));
+        let fails = connections::goes_wrong(figure);
+        return Ok(FigureView { data: FigureData::Connections(json!(data).to_string()), fails });
     }
     let text = &page.timelines[name];
     Ok(timeline(text, page.setup(name, text, lang)?, lang))
@@ -132,5 +148,6 @@ fn of_page(page: &Lesson, name: &str, lang: Lang) -> Result<FigureView, Problem>
 /// The figure keeps its controls, but not the instruction that belongs to its own page. The quiz gives it a name.
 fn timeline(text: &str, setup: Setup, lang: Lang) -> FigureView {
     let setup = Setup { say: String::new(), ask: String::new(), is_folded: true, ..setup };
-    FigureView::Timeline(json!(FigureProps::new("", "", text, setup, lang)).to_string())
+    let props = FigureProps::new("", "", text, setup, lang);
+    FigureView { data: FigureData::Timeline(json!(props).to_string()), fails: goes_wrong(text) }
 }

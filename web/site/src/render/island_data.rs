@@ -134,6 +134,9 @@ impl DataFile<'_> {
                 return Ok(json!(of_level(&lesson.id, filed, book, lang)).to_string());
             }
         };
+        if lesson.is_self_test && matches!(self, Self::Quiz(quiz) if is_shown(quiz, lesson, lang)) {
+            data.unasked = self_test::former_questions(lesson, lang);
+        }
         feedback::add_to(&mut data, book)?;
         Ok(json!(data).to_string())
     }
@@ -148,6 +151,10 @@ pub fn files<'a>(lesson: &'a Lesson, book: &'a Book, lang: Lang) -> Vec<DataFile
     quizzes.chain(predictions).chain(levels).collect()
 }
 
+fn is_shown(quiz: &Quiz, lesson: &Lesson, lang: Lang) -> bool {
+    lesson.prose(lang).shown("quiz").any(|id| id == quiz.id)
+}
+
 /// A question or a level that a page can show, but doesn't.
 #[derive(Serialize)]
 struct Spare {
@@ -159,9 +166,8 @@ struct Spare {
 /// Lists the questions and levels that a lesson has but doesn't show. An attempt that began with an earlier version may
 /// need them (web/loader/frame/attempt-page.ts).
 pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
-    let is_shown = |quiz: &Quiz| lesson.prose(lang).shown("quiz").any(|id| id == quiz.id);
     let mut spare = Vec::new();
-    for quiz in lesson.quizzes.values().filter(|quiz| !is_shown(quiz)) {
+    for quiz in lesson.quizzes.values().filter(|quiz| !is_shown(quiz, lesson, lang)) {
         for question in &quiz.items {
             let src = DataFile::Quiz(quiz).name();
             spare.push(Spare { id: question.id.clone(), src, once: question.has_one_try() });

@@ -3,6 +3,7 @@
 use crate::{
     content::{
         book::Book,
+        lesson::Lesson,
         practice,
         topic::{self, Topic},
     },
@@ -92,6 +93,10 @@ pub fn questions(book: &Book, lang: Lang) -> Result<QuizData, Problem> {
     let items = topic::questions(book).map(|item| item.in_lang(lang)).collect();
     let mut data = review_of(items, book, lang);
     data.variants = Some(data.quiz.items.iter().flat_map(practice::variants).collect());
+    // A belief's card shows the question that has named it.
+    let of_tests = book.self_tests().flat_map(Lesson::items);
+    let unasked = of_tests.filter(|item| data.quiz.items.iter().all(|asked| asked.id != item.id));
+    data.unasked = unasked.map(|item| item.in_lang(lang)).collect();
     feedback::add_to(&mut data, book)?;
 
     // The result shows a belief's figure, also where every option has one of its own.

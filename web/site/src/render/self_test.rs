@@ -1,18 +1,42 @@
 //! What the page of a self-test has besides a lesson's parts: its key for paper, and the way on from its result.
 
 use crate::{
-    content::{book::Book, lesson::Lesson},
+    content::{book::Book, lesson::Lesson, replaced},
     render::{code, package::Attempts},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::question::Question;
+use fencelab_lesson::{question::Question, record::TestForm};
 use fencelab_playground::{Onward, SelfTestData};
 use maud::{Markup, html};
 
 pub fn data(test: &Lesson, book: &Book, lang: Lang) -> SelfTestData {
     let label = pick!(lang, zh: "去闯关，在代码里找bug →", en: "Find the bugs in the levels →");
     let onward = (!book.levels.is_empty()).then(|| Onward::to("levels/", label));
-    SelfTestData { follows: test.follows.clone(), onward, is_guest: false }
+    let first = book.self_tests().find(|first| test.follows.as_ref() == Some(&first.id));
+    SelfTestData {
+        follows: test.follows.clone(),
+        form: form(test),
+        first_form: first.map(form),
+        onward,
+        ..SelfTestData::default()
+    }
+}
+
+fn form(test: &Lesson) -> TestForm {
+    let oldest = |item: &Question| replaced::lineage(test, &item.id).pop().map(str::to_owned);
+    let key = |item: &Question| Some((item.id.clone(), item.right_choice()?.id.clone()));
+    TestForm {
+        id: test.id.clone(),
+        current: test.asked().map(|item| item.id.clone()).collect(),
+        original: test.asked().filter_map(oldest).collect(),
+        keys: test.items().filter_map(key).collect(),
+    }
+}
+
+/// The questions that only an earlier attempt can have.
+pub fn former_questions(test: &Lesson, lang: Lang) -> Vec<Question<String>> {
+    let former = test.items().filter(|item| test.asked().all(|asked| asked.id != item.id));
+    former.map(|item| item.in_lang(lang)).collect()
 }
 
 /// Follows the prose on the site. A package has no key, and says by itself which answers score.

@@ -88,6 +88,7 @@ impl Figure {
         let switch = switch(&story, &slider, &setup);
         let mut end = setup::end(&story, &slider);
         story.draws_formulas = needs_formulas(&story, switch.as_ref());
+        story.draws_harm = setup.promise.is_empty();
         if let Some(fix) = &setup.fix {
             let solved = read(&fix.text, &setup);
             end = end.max(setup::end(&solved, &setup::chosen(&solved, fix.handle)));
@@ -178,7 +179,7 @@ impl Figure {
         if self.is_retold() && self.story.resent_write().is_some() {
             return Impact::Risk;
         }
-        self.story.impact()
+        if self.has_promise() { Impact::Fine } else { self.story.impact() }
     }
 
     /// What to say in place of the ending, if the reader's edit has made a worker ignore a denial.
@@ -190,9 +191,18 @@ impl Figure {
         self.story.denial_sentence(lang)
     }
 
+    /// Whether it shows a question's fix, with a promise that was checked for this text.
+    #[must_use]
+    pub fn has_promise(&self) -> bool {
+        !self.setup.promise.is_empty() && !self.is_edited
+    }
+
     /// What the author says about the outcome with this word.
     #[must_use]
     pub fn authors_sentence(&self, outcome: &str) -> Option<String> {
+        if self.has_promise() {
+            return Some(self.setup.promise.clone());
+        }
         let own = self.setup.sentences.iter().find(|(word, _)| word == outcome);
         own.filter(|_| !self.is_edited).map(|(_, sentence)| sentence.clone())
     }
@@ -383,6 +393,7 @@ impl Figure {
     fn show(&mut self, text: &str) {
         let mut story = read(text, &self.setup);
         story.draws_formulas = self.original.draws_formulas;
+        story.draws_harm = !self.has_promise();
         self.story = Rc::new(story);
     }
 

@@ -1,4 +1,5 @@
-//! Shortens a value that has no room. A cut is marked, and what is left fits no other value of the story.
+//! Shortens a value that has no room. A cut is marked unless it leaves the value's only number, and what is left fits no
+//! other value of the story.
 
 /// With more values than this, comparing each with all others would slow down a drag.
 const VALUES_MAX: usize = 64;
@@ -14,7 +15,10 @@ pub fn cuts(value: &str, all: &[String]) -> Vec<String> {
     for (place, &start) in starts.iter().enumerate() {
         let (head, tail) = (without_last_signs(&value[..start]), &value[start..]);
         if !others().any(|other| other.ends_with(tail)) {
-            cuts.push(format!("…{tail}"));
+            // "…95" would look like the end of a longer number.
+            let is_only_number =
+                is_number(tail) && !head.contains(|sign: char| sign.is_ascii_digit());
+            cuts.push(if is_only_number { tail.to_owned() } else { format!("…{tail}") });
         }
         // Of "price 90", the number says most.
         let drops_number = tail.contains(|sign: char| sign.is_ascii_digit());
@@ -32,6 +36,11 @@ pub fn cuts(value: &str, all: &[String]) -> Vec<String> {
     cuts.retain(|cut| length(cut) < length(value));
     cuts.sort_by_key(|cut| std::cmp::Reverse(length(cut)));
     cuts
+}
+
+fn is_number(text: &str) -> bool {
+    text.ends_with(|sign: char| sign.is_ascii_digit())
+        && text.chars().all(|sign| sign.is_ascii_digit() || "+-−,.".contains(sign))
 }
 
 fn without_last_signs(text: &str) -> &str {
@@ -67,22 +76,23 @@ fn is_ideograph(letter: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::cuts;
+    use super::{cuts, is_number};
 
     fn shortest(value: &str, other: &str) -> Option<String> {
         cuts(value, &[value.to_owned(), other.to_owned()]).pop()
     }
 
     #[test]
-    fn a_cut_is_marked_and_keeps_what_differs() {
+    fn a_cut_keeps_what_differs_and_is_marked_unless_that_is_the_only_number() {
         let invoice = "invoice #2024-0042: 1,299.00 EUR,";
         for (value, other, cut) in [
-            ("report-3", "report-1", "…3"),
-            ("replicas=3", "replicas=5", "…3"),
-            ("price 90", "price 95", "…90"),
-            ("价格90", "价格95", "…90"),
-            ("balance -30", "balance 30", "…-30"),
-            ("total 1,299.00", "total 2,299.00", "…1,299.00"),
+            ("report-3", "report-1", "3"),
+            ("replicas=3", "replicas=5", "3"),
+            ("price 90", "price 95", "90"),
+            ("价格90", "价格95", "90"),
+            ("balance -30", "balance 30", "-30"),
+            ("total 1,299.00", "total 2,299.00", "1,299.00"),
+            ("order 7: 90", "order 7: 95", "…90"),
             ("90 yuan", "95 yuan", "90…"),
             ("plan B is final", "plan C is final", "…B…"),
             (&format!("{invoice} unpaid"), &format!("{invoice} paid in full"), "…unpaid"),
@@ -109,7 +119,8 @@ mod tests {
             let all: Vec<_> = story.iter().map(|value| cuts(value, story)).collect();
             for (value, own) in story.iter().zip(&all) {
                 for cut in own {
-                    assert!(cut.contains('…') && value.contains(cut.trim_matches('…')), "{cut}");
+                    assert!(cut.contains('…') || is_number(cut), "{cut}");
+                    assert!(value.contains(cut.trim_matches('…')), "{cut}");
                     let owners = all.iter().filter(|others| others.contains(cut));
                     assert_eq!(owners.count(), 1, "{cut} in {story:?}");
                 }

@@ -151,6 +151,16 @@ pub fn rule(policy: Policy, needs_formula: bool, lang: Lang) -> Vec<String> {
     }
 }
 
+/// A fence's rule where a higher token needn't be a newer one.
+pub fn rule_by_size(timeline: &Timeline, lang: Lang) -> Vec<String> {
+    let whole = if has_uuids(timeline) {
+        say!(lang, zh: "拒绝更小的UUID", en: "rejects lower UUIDs")
+    } else {
+        say!(lang, zh: "拒绝更小的令牌", en: "rejects lower tokens")
+    };
+    vec![whole, say!(lang, zh: "拒绝更小的", en: "rejects lower")]
+}
+
 pub fn bypass(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "被绕过", en: "bypassed")]
 }
@@ -388,6 +398,10 @@ pub fn harm(property: Property, who: Option<String>, lang: Lang) -> Option<(Vec<
 
 pub fn same_token(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "令牌重复", en: "same token twice")]
+}
+
+pub fn overlap(lang: Lang) -> Vec<String> {
+    vec![say!(lang, zh: "同时在执行", en: "both at work")]
 }
 
 pub fn applied_again(lang: Lang) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Draws what lasts: the holder of each lock, each client's lease, pauses and jobs, and each row's values.
 
-use super::{drawn::ValueSpan, harm};
+use super::{drawn::ValueSpan, harm, overlap};
 use crate::{
     layout::{
         TEXT,
@@ -34,6 +34,7 @@ pub fn view(canvas: &Canvas) -> Shape {
     let values = drawn.values.iter();
     let values = values.filter_map(|span| value(canvas, span, lost.contains(&span.since)));
     group()
+        .with(overlap::view(canvas))
         .with(group().with_all(unused_leases(canvas)))
         .with(group().with_all(drawn.leases.iter().filter_map(|span| holder(canvas, span))))
         .with(group().with_all(drawn.jobs.iter().filter_map(|span| job(canvas, span))))
@@ -57,11 +58,14 @@ fn bar(
     (y, height): (f64, f64),
     texts: &[String],
 ) -> [Shape; 2] {
+    let text = label::within(canvas, texts, (left + 5.0, right - 3.0), y);
+    [body((left, right), (y, height)), text.unwrap_or_else(group)]
+}
+
+fn body((left, right): (f64, f64), (y, height): (f64, f64)) -> Shape {
     // Bars that follow each other stay apart.
     let width = (right - left - 1.0).max(2.0);
-    let body = rect(left, y - height / 2.0, width, height).px("rx", 5.0);
-    let text = label::within(canvas, texts, (left + 5.0, right - 3.0), y);
-    [body, text.unwrap_or_else(group)]
+    rect(left, y - height / 2.0, width, height).px("rx", 5.0)
 }
 
 /// Who really holds the lock, and with which token.
@@ -146,8 +150,12 @@ fn job(canvas: &Canvas, job: &JobSpan) -> Option<Shape> {
     let (left, right) = ends(canvas, job.from, until);
     let is_whole = job.finished && until == job.until;
     let length = is_whole.then(|| canvas.layout.spell(job.until.minus(job.from)));
-    let shapes =
-        bar(canvas, (left, right), (y, JOB), &words::job(name, length, canvas.cast, canvas.lang));
+    let has_name = name.is_some();
+    let texts = words::job(name, length, canvas.cast, canvas.lang);
+    let body = body((left, right), (y, JOB));
+    let inside = label::within(canvas, &texts, (left + 5.0, right - 3.0), y);
+    let needs_label = has_name && inside.is_none();
+    let shapes = [body, inside.unwrap_or_else(group)];
     let half = (right - left) / 2.0;
     canvas.room.take(Area::new(left + half, y, half, JOB / 2.0));
     let known = coloured(canvas.cast, Some(job.client)).class("fl-bar fl-job").with_all(shapes);
@@ -156,7 +164,30 @@ fn job(canvas: &Canvas, job: &JobSpan) -> Option<Shape> {
         let shapes = bar(canvas, ends(canvas, until, Ms::FOREVER), (y, JOB), &["?".to_owned()]);
         coloured(canvas.cast, None).class("fl-unknown").with_all(shapes)
     });
-    Some(group().with(known).with_all(rest))
+    let beside =
+        if needs_label { name_beside(canvas, job, &texts, (left, right), y) } else { None };
+    Some(group().with(known).with_all(beside).with_all(rest))
+}
+
+/// The name of a job whose bar is too short for it. It follows the bar or, without room there, precedes it.
+fn name_beside(
+    canvas: &Canvas,
+    job: &JobSpan,
+    texts: &[String],
+    (left, right): (f64, f64),
+    y: f64,
+) -> Option<Shape> {
+    let jobs = canvas.drawn.jobs.iter().filter(|other| other.client == job.client);
+    let later = jobs.filter(|other| other.started > job.started);
+    let next = later.map(|other| canvas.layout.x(other.from)).fold(canvas.layout.edge(), f64::min);
+    let text = texts.iter().find_map(|text| {
+        let width = text_width(text, TEXT) + 2.0;
+        let text = std::slice::from_ref(text);
+        let after = (right + 4.0, next.min(right + 4.0 + width));
+        let before = ((left - 4.0 - width).max(canvas.layout.names), left - 4.0);
+        label::within(canvas, text, after, y).or_else(|| label::within(canvas, text, before, y))
+    })?;
+    Some(coloured(canvas.cast, Some(job.client)).with(text.class("fl-word")))
 }
 
 /// A value, in the colour of its writer. One that is lost is crossed out.

@@ -1,5 +1,6 @@
 //! Says what goes wrong, where it does.
 
+use super::overlap::jobs_at_once;
 use crate::{
     layout::strips::BAR,
     paint::{
@@ -70,6 +71,9 @@ pub fn said(
     let (mut texts, impact) = words::harm(property, who, lang)?;
     if property == Property::EffectDoubled && is_doubled_again(story) {
         texts = words::applied_again(lang);
+    }
+    if property == Property::JobRanTwice && jobs_at_once(&story.run, violation).is_some() {
+        texts = words::overlap(lang);
     }
     if property == Property::GrantOrderBroken && first.kind.token() == event.kind.token() {
         texts = words::same_token(lang);

@@ -4,5 +4,6 @@ pub mod bars;
 pub mod drawn;
 pub mod events;
 pub mod harm;
+mod overlap;
 pub mod requests;
 pub mod water;

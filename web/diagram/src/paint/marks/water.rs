@@ -22,6 +22,7 @@ use fencelab::{
     store::{Policy, Start},
     time::Ms,
     token::Token,
+    verdict::Property,
 };
 
 /// The water of a row, or of all rows of a store.
@@ -225,8 +226,22 @@ fn rule(canvas: &Canvas, strip: &Strip) -> Option<Shape> {
     } else {
         let needs_formula = canvas.story.draws_formulas
             || policy.is_fence() && canvas.story.has_equal_tokens(store);
-        words::rule(policy, needs_formula, canvas.lang)
+        let compares_size = matches!(policy, Policy::Greater | Policy::GreaterOrEqual);
+        if compares_size && !needs_formula && has_unordered_tokens(canvas) {
+            words::rule_by_size(canvas.story.timeline(), canvas.lang)
+        } else {
+            words::rule(policy, needs_formula, canvas.lang)
+        }
     };
     let place = (canvas.layout.names + 8.0, canvas.layout.edge() - 4.0);
     Some(label::within(canvas, &texts, place, strip.tank().0 + 11.0)?.class("fl-rule"))
+}
+
+/// Whether a later holder has a lower token, or only luck prevents that.
+fn has_unordered_tokens(canvas: &Canvas) -> bool {
+    let mut verdicts = canvas.run.verdicts.iter();
+    story::has_uuids(canvas.story.timeline())
+        || verdicts.any(|verdict| {
+            verdict.property == Property::GrantOrderBroken && !verdict.violations.is_empty()
+        })
 }

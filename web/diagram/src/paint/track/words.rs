@@ -32,6 +32,7 @@ pub fn outcome(band: Band, lang: Lang) -> Vec<String> {
         // In a story without writes, "no writes" would seem to be caused by the drag.
         Outcome::NoWrites => wording::outcome_in_short(Outcome::InOrder, lang),
         Outcome::LetIn { .. } if lang == Lang::Zh => "没锁也写入",
+        Outcome::JobTwice { at_once: true, .. } => pick!(lang, zh: "同时执行", en: "jobs overlap"),
         _ => wording::outcome_in_short(outcome, lang),
     };
     [words.to_owned()].into_iter().chain(shorter).collect()

@@ -12,7 +12,7 @@ use crate::{
         step_list::StepList, translatable::translatable,
     },
 };
-use fencelab::say;
+use fencelab::{say, verdict::Impact};
 use fencelab_lesson::sql::connections::{Connection, LogEntry, ScriptView, Turn};
 use schedule::Schedule;
 use yew::prelude::*;
@@ -55,7 +55,10 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
     let mut said: Vec<&str> =
         steps.current.map(|place| data.steps[place].text.as_str()).into_iter().collect();
     said.extend(last_entries.iter().map(|entry| entry.result.as_str()));
-    said.push(&state.sentence);
+    let is_promised = !data.promise.is_empty() && state.turns.is_empty();
+    let sentence = if is_promised { &data.promise } else { &state.sentence };
+    let impact = if is_promised { Impact::Fine.as_text() } else { &state.impact };
+    said.push(sentence);
 
     // The whole story lies unseen behind a shorter order, so that the buttons below hold still.
     let whole_story = ConnectionsView { schedule: &Schedule::whole_story(data), ..parts };
@@ -75,7 +78,7 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
                     <div aria-hidden="true">{ schedule.is_touched.then(|| whole_story.picture()) }</div>
                 </div>
                 <div class="fl-result">
-                    <p data-impact={state.impact.clone()}>{ in_phrases(&state.sentence) }</p>
+                    <p data-impact={impact.to_owned()}>{ in_phrases(sentence) }</p>
                 </div>
                 { steps.caption(html! { <p class="fl-do">{ &data.ask }</p> }) }
             </div>

@@ -126,6 +126,8 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
         "fl-fig",
         is_case.then_some("fl-with-steps"),
         still.then_some("fl-still"),
+        figure.has_promise().then_some("fl-promised"),
+        figure.is_retold().then_some("fl-retold"),
         figure.is_revealing().then_some("fl-revealing")
     );
     translatable(html! {

@@ -13,7 +13,6 @@ use crate::ui::{
 use fencelab::ids::ClientId;
 use fencelab_diagram::paint::colour;
 use fencelab_lesson::{
-    Colours,
     level::Language,
     record::{Store, key},
 };
@@ -60,21 +59,6 @@ pub fn view(LevelView { state, data, act, .. }: &LevelView) -> Html {
         line(class, each(markers), text, &data.colours)
     });
     html! { <ol class="fl-listing" translate="no">{ each(lines) }</ol> }
-}
-
-/// The lines that a patch changes.
-pub fn diff(diff: &str, colours: &Colours) -> Html {
-    let depth = |line: &str| line[1..].len() - line[1..].trim_start_matches(' ').len();
-    let common = diff.lines().map(depth).min().unwrap_or(0);
-    let lines = diff.lines().map(|text| {
-        let (class, sign) = match &text[..1] {
-            "+" => ("fl-added", "+"),
-            "-" => ("fl-removed", "−"),
-            _ => ("", " "),
-        };
-        line(class, html! { <b>{ sign }</b> }, &text[1 + common..], colours)
-    });
-    html! { <ol class="fl-listing fl-diff" translate="no">{ each(lines) }</ol> }
 }
 
 /// How far the code can be trusted.

@@ -1,7 +1,7 @@
 //! The patches to choose from, as diffs.
 
-use super::{code, state::Act, view::LevelView};
-use crate::ui::list::each;
+use super::{state::Act, view::LevelView};
+use crate::ui::{list::each, listing::diff};
 use yew::prelude::*;
 
 pub fn view(LevelView { state, data, lang, act, .. }: &LevelView) -> Html {
@@ -12,7 +12,7 @@ pub fn view(LevelView { state, data, lang, act, .. }: &LevelView) -> Html {
                 <button type="button" name="patch" value={version.id.clone()} onclick={act.reform(move |_| Act::Patch(place))}>
                     { version.title.in_lang(*lang) }
                 </button>
-                { code::diff(&listing.diff, &data.colours) }
+                { diff(&listing.diff, &data.colours) }
             </li>
         }
     });

@@ -11,6 +11,7 @@ use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
 use fencelab_lesson::{
     question::{Question, Quiz},
+    record::TestForm,
     review::{BeliefView, FigureView, ListedTopic, TopicView},
 };
 use serde::{Deserialize, Serialize};
@@ -27,6 +28,10 @@ pub struct QuizData {
     pub lesson: String,
     /// The questions, with their answers.
     pub quiz: Quiz<String>,
+    /// Questions that a reader may have answered, but that aren't asked here: a self-test's former ones or, in the review,
+    /// those of the self-tests.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unasked: Vec<Question<String>>,
     /// The beliefs that the questions are about, by id.
     #[serde(default)]
     pub beliefs: BTreeMap<String, BeliefView>,
@@ -74,11 +79,18 @@ pub struct QuizData {
 pub struct SelfTestData {
     /// The id of the self-test that the result is compared with.
     pub follows: Option<String>,
+    /// Its questions, now and earlier.
+    pub form: TestForm,
+    /// The same for the self-test that it follows.
+    pub first_form: Option<TestForm>,
     /// Where a reader goes who has nothing to read up on.
     pub onward: Option<Onward>,
     /// Whether the page is in a frame or a package, so that another site gets the answers.
     #[serde(skip_serializing)]
     pub is_guest: bool,
+    /// Whether the page's script has chosen the questions, for an attempt that a host scores.
+    #[serde(skip_serializing)]
+    pub has_attempt: bool,
 }
 
 /// What the questions are asked for.
@@ -100,6 +112,7 @@ impl QuizData {
             lang,
             lesson: lesson.to_owned(),
             quiz,
+            unasked: Vec::new(),
             beliefs: BTreeMap::new(),
             figures: BTreeMap::new(),
             topics: Vec::new(),
@@ -122,6 +135,11 @@ impl QuizData {
             None if self.review => Mode::Review,
             None => Mode::Lesson,
         }
+    }
+
+    /// The question with this id, whether or not it's asked.
+    pub(super) fn question(&self, id: &str) -> Option<&Question<String>> {
+        self.quiz.items.iter().chain(&self.unasked).find(|question| question.id == id)
     }
 
     /// Where a page of the site is, if that's known. `path` is below the root of a language.

@@ -1,6 +1,9 @@
 //! `[[quiz.items]]`: a question as its author writes it. Each kind has exactly the fields that it needs.
 
-use super::choice::ChoiceFile;
+use super::{
+    choice::ChoiceFile,
+    fix::{FixFile, read_proof},
+};
 use crate::{
     content::{folder::Folder, highlight, memo::Memo, pseudocode::is_part_of, spot},
     problem::Problem,
@@ -14,7 +17,7 @@ use fencelab_lesson::{
     },
 };
 use serde::Deserialize;
-use std::{collections::BTreeMap, path::Path};
+use std::collections::BTreeMap;
 
 static PLANNED: Memo<Result<Controls<Words>, Words>> = Memo::new();
 
@@ -22,7 +25,7 @@ static PLANNED: Memo<Result<Controls<Words>, Words>> = Memo::new();
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionFile {
-    id: String,
+    pub id: String,
     misconception: Option<String>,
     kind: Option<String>,
     timeline: Option<String>,
@@ -45,6 +48,8 @@ pub struct QuestionFile {
     picture: Option<bool>,
     #[serde(default)]
     retired: bool,
+    /// The id of the question that has taken its place.
+    pub replaced_by: Option<String>,
     says: Option<Words>,
     code: Option<Words>,
     language: Option<String>,
@@ -53,6 +58,7 @@ pub struct QuestionFile {
     short_pauses: Option<bool>,
     faults: Option<Vec<String>>,
     figure: Option<String>,
+    fix: Option<FixFile>,
 }
 
 /// What `kind` can say.
@@ -112,7 +118,7 @@ impl QuestionFile {
             id: self.id,
             stem: self.stem,
             explain: self.explain,
-            is_retired: self.retired,
+            is_retired: self.retired || self.replaced_by.is_some(),
             kind,
         })
     }
@@ -154,8 +160,8 @@ impl QuestionFile {
         #[rustfmt::skip]
         let Self {
             id: _, misconception: _, kind: _, names: _, stem: _, facts: _, explain: _, retired: _,
-            timeline, goal, choices, keep, solution, smallest, drag, options, steps, hint, picture,
-            says, code, language, proof, property, short_pauses, faults, figure,
+            replaced_by: _, timeline, goal, choices, keep, solution, smallest, drag, options, steps, hint, picture,
+            says, code, language, proof, property, short_pauses, faults, figure, fix,
         } = self;
         let is_choose = matches!(kind, FileKind::Choose(_));
         let is_claim = kind == FileKind::Claim;
@@ -187,6 +193,7 @@ impl QuestionFile {
             optional("short_pauses", short_pauses.as_ref(), is_claim),
             optional("faults", faults.as_ref(), is_claim),
             optional("figure", figure.as_ref(), is_claim),
+            optional("fix", fix.as_ref(), is_claim),
         ]
     }
 
@@ -221,14 +228,11 @@ impl QuestionFile {
     }
 
     fn claim(&mut self, folder: &Folder<'_>) -> Result<Claim, Problem> {
-        let file = self.proof.take().unwrap_or_default();
         let proof = Proof {
-            text: folder.text(&file)?,
-            is_sql: Path::new(&file).extension().is_some_and(|end| end.eq_ignore_ascii_case("sql")),
-            file,
             property: self.property.take(),
             short_pauses: self.short_pauses.unwrap_or_default(),
             faults: self.faults.take().unwrap_or_default(),
+            ..read_proof(folder, self.proof.take().unwrap_or_default())?
         };
 
         let code = self.code.take().unwrap_or_default();
@@ -236,17 +240,23 @@ impl QuestionFile {
         let listings = Lang::ALL.map(|lang| code.in_lang(lang));
         let has_run = listings.iter().all(|listing| is_part_of(listing, &proof.text));
         let choices = self.choices.take().unwrap_or_default().into_iter();
-        Ok(Claim {
+        let mut claim = Claim {
             says: self.says.take().unwrap_or_default(),
             colours: highlight::of_listings(listings.map(|listing| (listing, language.as_str()))),
             code,
             is_pseudocode: !(proof.is_sql && has_run),
             figure: self.figure.take(),
+            fix: None,
             proof,
             options: choices
                 .map(|file| file.of_claim(folder, &self.id))
                 .collect::<Result<_, _>>()?,
-        })
+        };
+
+        if let Some(fix) = self.fix.take() {
+            fix.add_to(&mut claim, &language, folder)?;
+        }
+        Ok(claim)
     }
 
     fn change(

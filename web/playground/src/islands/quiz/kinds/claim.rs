@@ -2,7 +2,7 @@
 
 use super::props::QuestionProps;
 use crate::ui::{listing, spans::with_code};
-use fencelab_lesson::question::{Choice, Claim};
+use fencelab_lesson::question::{Choice, Claim, Fix};
 use yew::prelude::*;
 
 /// What stands between the question and its options.
@@ -15,19 +15,22 @@ pub(super) fn view(props: &QuestionProps, claim: &Claim<String>) -> Html {
     }
 }
 
-/// What stands above the colleague's words. A self-test's result shows it, too.
-pub fn code(props: &QuestionProps, claim: &Claim<String>) -> Html {
+/// The listing, if there is one.
+pub(super) fn code(props: &QuestionProps, claim: &Claim<String>) -> Html {
     // Without `..`, so that a new field has to find its place in this file.
-    let Claim { code, colours, is_pseudocode, says: _, figure: _, proof: _, options: _ } = claim;
-    let words = props.words();
-    html! {
-        if !code.is_empty() {
-            <div class="fl-claim-code">
-                <small>{ if *is_pseudocode { words.pseudocode } else { words.sql_that_ran } }</small>
-                { listing::whole(code, colours) }
-            </div>
-        }
-    }
+    let Claim { code, colours, is_pseudocode, says: _, figure: _, fix: _, proof: _, options: _ } =
+        claim;
+    html! { if !code.is_empty() { { framed(props, *is_pseudocode, listing::whole(code, colours)) } } }
+}
+
+/// The listing with the lines that its fix changes.
+pub(super) fn patch(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>) -> Html {
+    framed(props, fix.is_pseudocode, listing::diff(&fix.patch, &claim.colours))
+}
+
+fn framed(props: &QuestionProps, is_pseudocode: bool, listing: Html) -> Html {
+    let label = if is_pseudocode { props.words().pseudocode } else { props.words().sql_that_ran };
+    html! { <div class="fl-claim-code"><small>{ label }</small>{ listing }</div> }
 }
 
 /// The yes or no that an option begins with.

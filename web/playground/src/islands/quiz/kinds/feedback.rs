@@ -3,15 +3,14 @@
 use super::{
     checking::AnswerState,
     choose::QuestionPicture,
-    host::Timeline,
     options,
+    picture::{self, Picture},
     props::{QuestionProps, QuizContext},
     words::words,
 };
 use crate::ui::spans::with_code;
-use fencelab::sim::EventId;
 use fencelab_lesson::{
-    question::{Answer, Choice, Kind},
+    question::{Answer, Kind},
     review::{BeliefView, Section},
 };
 use yew::prelude::*;
@@ -25,7 +24,7 @@ pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
         None if is_prediction => Html::default(),
         None => solution(props),
         Some(choice) => {
-            let belief = stated_belief(props, choice);
+            let belief = props.belief_of(choice);
             let reason = match belief {
                 Some(belief) if choice.feedback.is_empty() => &belief.answer,
                 _ => &choice.feedback,
@@ -62,21 +61,37 @@ pub(super) fn below_reason(props: &QuestionProps, state: &AnswerState) -> Option
     state.is_checked.then(|| picture_and_link(props, &state.answer, state.is_stored))
 }
 
+/// The right option.
+pub(super) fn key(props: &QuestionProps) -> Option<Html> {
+    let key = props.question().right_choice()?;
+    Some(html! { <p>{ props.words().comes_out }{ "“" }{ options::text(props, key) }{ "”" }</p> })
+}
+
+/// One explanation of an answer: why it's wrong, or else why the right one is right.
+pub fn explanation<'a>(props: &'a QuestionProps, answer: &Answer) -> &'a str {
+    let question = props.question();
+    let wrong = question.chosen(answer).filter(|choice| !question.is_right(choice));
+    let Some(choice) = wrong else { return &question.explain };
+    let of_belief = props.belief_of(choice).map_or("", |belief| &belief.answer);
+    [&choice.feedback, of_belief]
+        .into_iter()
+        .find(|text| !text.is_empty())
+        .unwrap_or(&question.explain)
+}
+
 /// The right answer, and why.
 pub fn solution(props: &QuestionProps) -> Html {
     let question = props.question();
     html! {
         <div class="fl-solution">
-            if let Some(key) = question.right_choice() {
-                <p>{ props.words().comes_out }{ "“" }{ options::text(props, key) }{ "”" }</p>
-            }
+            { key(props) }
             { paragraph(&question.explain) }
         </div>
     }
 }
 
 /// `is_stored` as in [`picture`].
-pub fn picture_and_link(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Html {
+fn picture_and_link(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Html {
     let question = props.question();
     html! {
         <>
@@ -95,50 +110,22 @@ pub fn paragraph(text: &str) -> Option<Html> {
     (!text.is_empty()).then(|| html! { <p>{ with_code(text) }</p> })
 }
 
-fn stated_belief<'a>(props: &'a QuestionProps, choice: &Choice<String>) -> Option<&'a BeliefView> {
-    props.quiz.host.belief(choice.belief.as_ref()?)
-}
-
-/// The picture that's closest to the answer: its own, its belief's, or the question's. That of a prediction plays on from the
-/// question's picture, unless the answer `is_stored` from an earlier visit.
-pub fn picture(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Option<Html> {
+/// That of a prediction plays on from the question's picture, unless the answer `is_stored` from an earlier visit.
+fn picture(props: &QuestionProps, answer: &Answer, is_stored: bool) -> Option<Html> {
     let question = props.question();
     if let Kind::Choose(choose) = &question.kind
         && question.is_prediction()
     {
         let deciding = (!is_stored).then(|| QuestionPicture::of(choose).deciding);
-        return Some(timeline(props, &question.id, choose.timeline.as_ref()?, deciding));
+        return Some(picture::timeline(props, &question.id, choose.timeline.as_ref()?, deciding));
     }
-
-    let choice = question.chosen(answer).or_else(|| question.right_choice())?;
-    // A reader's edits are stored under this name.
-    let name = if question.is_right(choice) {
-        props.picture_name()
-    } else {
-        format!("{}-{}", question.id, choice.id)
-    };
-    let of_figure = |figure: &Option<String>| props.quiz.host.figure(figure.as_ref()?, &name);
-    let of_text = |text: &Option<String>| Some(timeline(props, &name, text.as_ref()?, None));
-    let of_belief = || of_figure(&stated_belief(props, choice)?.figure);
-
-    of_figure(&choice.figure).or_else(|| match &question.kind {
-        Kind::Choose(choose) => of_text(&choose.option(choice)?.refute)
-            .or_else(of_belief)
-            .or_else(|| of_text(&choose.timeline)),
-        Kind::Claim(claim) => of_belief().or_else(|| of_figure(&claim.figure)),
-        Kind::Change(_) | Kind::Order(_) => None,
-    })
-}
-
-fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<EventId>) -> Html {
-    let names = props.question().names();
-    props.quiz.host.timeline(Timeline { name, text, names, deciding, opens_editor: false })
+    Picture::of(props, answer)?.view(props)
 }
 
 /// Leads to the section about the answer's belief, or else about the question's topic.
 pub fn link(props: &QuestionProps, answer: &Answer) -> Option<Html> {
     let question = props.question();
-    let stated = question.chosen(answer).and_then(|choice| stated_belief(props, choice));
+    let stated = question.chosen(answer).and_then(|choice| props.belief_of(choice));
     let belief = stated.or_else(|| props.quiz.host.belief(&question.misconception))?;
     read_why(&props.quiz, belief.section.as_ref()?)
 }

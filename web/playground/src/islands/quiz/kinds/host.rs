@@ -49,8 +49,14 @@ pub trait Host {
     /// A figure of a timeline.
     fn timeline(&self, timeline: Timeline<'_>) -> Html;
 
-    /// The figure that a question or a belief names, under a `name` that is unique within the quiz.
-    fn figure(&self, _figure: &str, _name: &str) -> Option<Html> {
+    /// The figure that a question or a belief names, under a `name` that is unique within the quiz. A `promise` that
+    /// isn't empty is its headline.
+    fn figure(&self, _figure: &str, _name: &str, _promise: &str) -> Option<Html> {
+        None
+    }
+
+    /// Whether something goes wrong in that figure. `None` if the page doesn't have it.
+    fn fails(&self, _figure: &str) -> Option<bool> {
         None
     }
 

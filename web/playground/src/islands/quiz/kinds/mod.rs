@@ -1,13 +1,15 @@
 //! The view of a question, with a module for each kind. All that it needs of its page comes from a [`Host`].
 
+pub mod card;
 mod change;
 mod checking;
 mod choose;
-pub mod claim;
+mod claim;
 pub mod feedback;
 mod host;
 pub mod options;
 mod order;
+mod picture;
 mod props;
 mod stage;
 pub mod words;
@@ -18,6 +20,7 @@ pub use host::{Draft, Graded, Host, Timeline};
 pub use props::{QuestionProps, QuizContext};
 
 use crate::ui::{spans::with_code, translatable::translatable};
+use card::Card;
 use change::Exercise;
 use checking::{AnswerState, CheckedParts};
 use fencelab_lesson::question::{Answer, Kind};
@@ -37,7 +40,7 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
                 is_whole: state.answer != Answer::Nothing,
                 can_skip: true,
                 said: state.is_checked.then(|| feedback::reason(props, &state.answer)),
-                shown: feedback::below_reason(props, &state),
+                shown: below_reason(props, &state),
             };
             checking::view(props, &state, parts)
         }
@@ -52,6 +55,15 @@ pub fn QuestionView(props: &QuestionProps) -> Html {
         },
     };
     translatable(form(props, &state.answer, state.is_checked, to_answer))
+}
+
+fn below_reason(props: &QuestionProps, state: &AnswerState) -> Option<Html> {
+    if !matches!(props.question().kind, Kind::Claim(_)) {
+        return feedback::below_reason(props, state);
+    }
+    let card =
+        || html! { <Card question={props.clone()} answer={state.answer.clone()} is_alone=false /> };
+    state.is_checked.then(card)
 }
 
 /// A question's title, text and facts, above the means to answer it.

@@ -6,7 +6,10 @@ use super::{
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
-use fencelab_lesson::question::Question;
+use fencelab_lesson::{
+    question::{Choice, Question},
+    review::BeliefView,
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -58,6 +61,11 @@ impl QuestionProps {
 
     pub(crate) fn words(&self) -> &'static Words {
         words(self.quiz.lang)
+    }
+
+    /// The belief that an option states.
+    pub(super) fn belief_of(&self, choice: &Choice<String>) -> Option<&BeliefView> {
+        self.quiz.host.belief(choice.belief.as_ref()?)
     }
 
     /// The label of the button that goes on.

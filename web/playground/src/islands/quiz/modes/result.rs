@@ -1,11 +1,17 @@
 //! The parts of a result. A self-test ends with one, and the review page begins with one.
 
-use super::words::{self, words};
+use super::words;
 use crate::{
-    islands::quiz::{data::QuizData, kinds::feedback},
+    islands::quiz::{
+        data::QuizData,
+        kinds::{QuestionProps, card::Card, feedback},
+    },
     ui::{events::PageEvent, spans::with_code},
 };
-use fencelab_lesson::review::BeliefView;
+use fencelab_lesson::{
+    question::{Answer, Kind},
+    review::BeliefView,
+};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
@@ -46,34 +52,35 @@ pub fn reading_time<'a>(data: &QuizData, beliefs: impl Iterator<Item = &'a Belie
     words::reading_time(seconds.len(), minutes, data.lang)
 }
 
-/// A belief, and why it's wrong. One tap opens its `picture`, its fix, and the `answers` that point to it.
-pub fn belief(
-    data: &QuizData,
-    belief: &BeliefView,
-    picture: Option<Html>,
-    answers: Option<Html>,
-) -> Html {
-    let has_fix = !belief.fix.is_empty();
-    let label = match picture {
-        Some(_) if has_fix => words(data.lang).watch_and_fix,
-        Some(_) => words(data.lang).watch_it_fail,
-        None => words(data.lang).see_more,
-    };
+/// A belief, and why it's wrong. One tap opens its card, which the `invitation` announces.
+pub fn belief(belief: &BeliefView, invitation: &str, card: Html) -> Html {
+    html! {
+        <details class="fl-watch" data-chosen="wrong">
+            <summary>
+                <h3 class="fl-held-belief" data-stated-by="">{ quoted(&belief.belief) }</h3>
+                <span>{ with_code(&belief.answer) }</span>
+                <span class="fl-invitation">{ invitation }</span>
+            </summary>
+            { card }
+        </details>
+    }
+}
+
+/// The card of an answer, below one explanation. Its figures wake up only once it's opened.
+pub fn card(props: &QuestionProps, answer: &Answer) -> Html {
     html! {
         <>
-            <h3 class="fl-held-belief" data-stated-by="">{ quoted(&belief.belief) }</h3>
-            { feedback::paragraph(&belief.answer) }
-            if picture.is_some() || has_fix || answers.is_some() {
-                <details class="fl-watch" data-chosen="wrong">
-                    <summary>{ label }</summary>
-                    { picture }
-                    if has_fix {
-                        <p class="fl-belief-fix"><b>{ words(data.lang).fix }</b>{ with_code(&belief.fix) }</p>
-                    }
-                    { answers }
-                </details>
-            }
+            { feedback::paragraph(feedback::explanation(props, answer)) }
+            <Card question={props.clone()} answer={answer.clone()} is_alone=true />
         </>
+    }
+}
+
+/// What a question is about: the colleague's words, or else its text.
+pub fn subject(props: &QuestionProps) -> Html {
+    match &props.question().kind {
+        Kind::Claim(claim) => quoted(&claim.says),
+        _ => with_code(&props.question().stem),
     }
 }
 

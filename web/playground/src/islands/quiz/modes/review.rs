@@ -9,11 +9,16 @@ use super::{
 use crate::{
     islands::quiz::{
         data::{QuizData, QuizProps},
-        kinds::{QuizContext, feedback},
+        kinds::{self, QuestionProps, QuizContext, card, feedback},
     },
     ui::{hooks::use_window_event, spans::with_code, storage::memory, translatable::translatable},
 };
-use fencelab_lesson::{question::Question, review::BeliefView};
+use fencelab_lesson::{
+    question::{Answer, Question},
+    record::parts_of_pick,
+    review::{BeliefView, TopicView},
+};
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// A longer list of right answers is folded.
@@ -74,7 +79,7 @@ struct Rows<'a> {
     untried: Vec<Html>,
 }
 
-fn rows<'a>(data: &'a QuizData, quiz: &QuizContext) -> Rows<'a> {
+fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
     let memory = (!data.still).then(memory);
     let mut rows = Rows::default();
     for topic in &data.topics {
@@ -85,12 +90,13 @@ fn rows<'a>(data: &'a QuizData, quiz: &QuizContext) -> Rows<'a> {
         let is_named = memory.as_ref().is_some_and(|memory| !memory.named_by(topic).is_empty());
         let belief = data.beliefs.get(&topic.id).filter(|_| is_named);
         let point = card.as_ref().and_then(|card| listed.points.get(card.mistake.as_ref()?));
-        let section = belief.and_then(|belief| belief.section.as_ref()).or(listed.page.as_ref());
+        // A named belief has its link in its card.
+        let section = listed.page.as_ref().filter(|_| belief.is_none());
 
         let row = html! {
             <li key={topic.id.clone()} data-belief={topic.id.clone()}>
                 if let Some(belief) = belief {
-                    { result::belief(data, belief, picture(quiz, &topic.id, belief), None) }
+                    { named_belief(data, quiz, topic, belief) }
                 } else {
                     <p>{ with_code(&listed.name) }</p>
                 }
@@ -111,12 +117,46 @@ fn rows<'a>(data: &'a QuizData, quiz: &QuizContext) -> Rows<'a> {
     rows
 }
 
-fn picture(quiz: &QuizContext, id: &str, belief: &BeliefView) -> Option<Html> {
-    let figure = quiz.host.figure(belief.figure.as_ref()?, &format!("{id}.belief"))?;
-    Some(html! { <div class="fl-alive">{ figure }</div> })
+/// The card of the answer that has last named a belief or, if the page lacks that question, of the belief itself.
+fn named_belief(
+    data: &Rc<QuizData>,
+    quiz: &QuizContext,
+    topic: &TopicView,
+    belief: &BeliefView,
+) -> Html {
+    if let Some((question, answer)) = last_answer(data, topic) {
+        let quiz = Rc::new(quiz_context(data, vec![question.clone()]));
+        let props = QuestionProps { quiz, place: 0, is_current: false, next: None };
+        let card = html! { <><p class="fl-asked">{ result::subject(&props) }</p>{ result::card(&props, &answer) }</> };
+        return result::belief(belief, card::invitation(&props, &answer), card);
+    }
+
+    let words = kinds::words::words(data.lang);
+    let figure = belief.figure.as_deref().unwrap_or_default();
+    let invitation =
+        quiz.host.fails(figure).map_or(words.see_more, |fails| card::watch_label(fails, words));
+    let page = data.listed.as_ref().and_then(|all| all.get(&topic.id)?.page.as_ref());
+    let card = html! {
+        <div class="fl-card">
+            { feedback::paragraph(&belief.answer) }
+            <div class="fl-alive">{ quiz.host.figure(figure, &format!("{}.belief", topic.id), "") }</div>
+            { card::direction(&belief.fix, words) }
+            { belief.section.as_ref().or(page).and_then(|section| feedback::read_why(quiz, section)) }
+        </div>
+    };
+    result::belief(belief, invitation, card)
 }
 
-fn view(data: &QuizData, quiz: &QuizContext, button: Html) -> Html {
+fn last_answer<'a>(
+    data: &'a QuizData,
+    topic: &TopicView,
+) -> Option<(&'a Question<String>, Answer)> {
+    let pick = memory().last_pick(topic)?;
+    let (question, option) = parts_of_pick(&pick)?;
+    Some((data.question(question)?, Answer::Chosen(option.to_owned())))
+}
+
+fn view(data: &Rc<QuizData>, quiz: &QuizContext, button: Html) -> Html {
     let lang = data.lang;
     let rows = rows(data, quiz);
     let head = head(data, &rows);

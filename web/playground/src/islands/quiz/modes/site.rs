@@ -20,7 +20,7 @@ use fencelab_diagram::paint::drawing;
 use fencelab_lesson::{
     question::{Answer, Question},
     record::{KeptText, Store, StoredAnswer, key},
-    review::{BeliefView, CheckedAnswer, FigureView},
+    review::{BeliefView, CheckedAnswer, FigureData},
 };
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -91,20 +91,26 @@ impl Host for Site {
         }
     }
 
-    fn figure(&self, figure: &str, name: &str) -> Option<Html> {
+    fn figure(&self, figure: &str, name: &str, promise: &str) -> Option<Html> {
         let lang = self.data.lang.as_tag();
         let name = name.to_owned();
-        Some(match self.data.figures.get(figure)? {
-            FigureView::Timeline(json) => {
+        let promise = promise.to_owned();
+        Some(match &self.data.figures.get(figure)?.data {
+            FigureData::Timeline(json) => {
                 let lesson = self.data.lesson.clone();
-                let props = FigureProps { lesson, name: name.clone(), ..from_json(json)? };
+                let mut props = FigureProps { lesson, name: name.clone(), ..from_json(json)? };
+                Rc::make_mut(&mut props.setup).promise = promise;
                 html! { <fencelab-timeline {lang} {name} data-props={to_json(&props)} /> }
             }
-            FigureView::Connections(json) => {
-                let data = ConnectionsData { id: name.clone(), ..from_json(json)? };
+            FigureData::Connections(json) => {
+                let data = ConnectionsData { id: name.clone(), promise, ..from_json(json)? };
                 html! { <fencelab-connections {lang} {name} data-props={to_json(&data)} /> }
             }
         })
+    }
+
+    fn fails(&self, figure: &str) -> Option<bool> {
+        Some(self.data.figures.get(figure)?.fails)
     }
 
     fn belief(&self, id: &str) -> Option<&BeliefView> {

@@ -5,11 +5,6 @@ use fencelab::{say, wording::Lang};
 fencelab_lesson::texts! {
     /// The fixed texts.
     pub fn words() -> Words {
-        watch_it_fail = { zh: "看它错在哪", en: "Watch it fail" },
-        watch_and_fix = { zh: "看它错在哪、怎么改", en: "Watch it fail, and see the fix" },
-        see_more = { zh: "展开", en: "See more" },
-        your_answers = { zh: "回看你的选择和正确答案：", en: "Compare your answer with the right one:" },
-        fix = { zh: "正确做法：", en: "The fix: " },
         as_before = { zh: "你以前也这样选过", en: "You've chosen this before, too" },
         all_right = { zh: "全部答对了", en: "You got them all right" },
         after_all_right = { zh: "这里考的误区，你一个也没踩。", en: "None of these mistaken beliefs caught you." },
@@ -34,6 +29,11 @@ fencelab_lesson::texts! {
     }
 
     pub fn score(right: usize, count: usize) = { zh: "{count}题答对{right}题", en: "{right} of {count} right" },
+    pub fn first_score(right: usize, count: usize) = {
+        zh: "第一次自测：{count}题答对{right}题",
+        en: "{right} of {count} in the first test",
+    },
+    pub fn got_wrong(count: usize) = { zh: "答错的（{count}）", en: "{count} that you got wrong" },
     pub fn not_known(count: usize) = { zh: "还不会的（{count}）", en: "{count} that you didn't know" },
     pub fn missed_or_guessed(count: usize) = {
         zh: "答错、猜对或漏讲的（{count}）",

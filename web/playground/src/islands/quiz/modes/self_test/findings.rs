@@ -4,18 +4,15 @@ use super::state::TestState;
 use crate::{
     islands::quiz::{
         data::QuizData,
-        kinds::{QuestionProps, claim, feedback, options},
+        kinds::{QuestionProps, card, options},
         modes::{
             result::{self, folded_list, quoted},
             words::{self, words},
         },
     },
-    ui::{spans::with_code, storage::memory},
+    ui::storage::{Area, memory},
 };
-use fencelab_lesson::{
-    question::{Answer, Kind},
-    review::BeliefView,
-};
+use fencelab_lesson::{question::Answer, review::BeliefView};
 use std::cmp::Reverse;
 use yew::prelude::*;
 
@@ -36,7 +33,8 @@ struct HeldBelief<'a> {
 struct Findings<'a> {
     /// The one that was picked most often comes first.
     beliefs: Vec<HeldBelief<'a>>,
-    /// Wrong, without a belief.
+    /// A wrong option without a belief.
+    wrong: Vec<Answered<'a>>,
     not_known: Vec<Answered<'a>>,
     right: Vec<Answered<'a>>,
 }
@@ -57,7 +55,8 @@ impl<'a> Findings<'a> {
                     None => findings.beliefs.push(HeldBelief { id, view, answers: vec![answered] }),
                 },
                 None if graded.is_right => findings.right.push(answered),
-                None => findings.not_known.push(answered),
+                None if graded.answer == Answer::Nothing => findings.not_known.push(answered),
+                None => findings.wrong.push(answered),
             }
         }
         findings.beliefs.sort_by_key(|held| Reverse(held.answers.len()));
@@ -77,7 +76,8 @@ impl<'a> Findings<'a> {
 
     /// The address of the first section to read.
     fn first_section(&self, data: &QuizData) -> Option<String> {
-        let topics = self.not_known.iter().map(|answered| &answered.props.question().misconception);
+        let missed = self.wrong.iter().chain(&self.not_known);
+        let topics = missed.map(|answered| &answered.props.question().misconception);
         let mut ids = self.beliefs.iter().map(|held| held.id).chain(topics);
         data.address(&ids.find_map(|id| data.beliefs.get(id)?.section.as_ref())?.address)
     }
@@ -91,16 +91,17 @@ pub fn view(
 ) -> Html {
     let lang = data.lang;
     let findings = Findings::new(data, questions, state);
-    let Findings { beliefs, not_known, right } = &findings;
+    let Findings { beliefs, wrong, not_known, right } = &findings;
     let gone = findings.gone(&state.earlier_beliefs, data);
     let gone_rows = gone.iter().map(|belief| html! { <li><s>{ quoted(&belief.belief) }</s></li> });
     let belief_rows =
         beliefs.iter().map(|held| belief_row(data, held, state.earlier_beliefs.contains(held.id)));
     html! {
         <>
-            { head(data, &findings, gone.len()) }
+            { head(data, &findings, questions.len(), gone.len()) }
             <ul class="fl-beliefs" data-ideas="held">{ for belief_rows }</ul>
             { folded_list("gone", &words::beliefs_gone(gone.len(), lang), true, gone_rows.collect()) }
+            { folded_list("wrong", &words::got_wrong(wrong.len(), lang), beliefs.is_empty(), answer_rows(wrong)) }
             { folded_list("not-known", &words::not_known(not_known.len(), lang), beliefs.is_empty(), answer_rows(not_known)) }
             { folded_list("known", &words::got_right(right.len(), lang), false, answer_rows(right)) }
             <div class="fl-result-buttons">
@@ -125,115 +126,64 @@ pub fn view(
     }
 }
 
-fn head(
-    data: &QuizData,
-    Findings { beliefs, not_known, right }: &Findings<'_>,
-    gone: usize,
-) -> Html {
+fn head(data: &QuizData, findings: &Findings<'_>, count: usize, gone: usize) -> Html {
+    let Findings { beliefs, right, .. } = findings;
     let lang = data.lang;
-    let mut standing = words::score(right.len(), data.quiz.items.len(), lang);
-    if gone > 0 {
-        standing = format!("{standing} · {}", words::beliefs_gone(gone, lang));
+    let mut standing = vec![words::score(right.len(), count, lang)];
+    let first_form = data.self_test.as_ref().and_then(|test| test.first_form.as_ref());
+    if let Some(marks) = first_form.and_then(|form| form.marks(&Area::Browser)) {
+        let right = marks.iter().filter(|is_right| **is_right).count();
+        standing.push(words::first_score(right, marks.len(), lang));
     }
+    if gone > 0 {
+        standing.push(words::beliefs_gone(gone, lang));
+    }
+    let standing = standing.join(" · ");
 
     if !beliefs.is_empty() {
         let advice = result::reading_time(data, beliefs.iter().map(|held| held.view));
         result::head(&standing, &words::beliefs_found(beliefs.len(), lang), &advice)
-    } else if !not_known.is_empty() {
-        result::head(
-            &standing,
-            &words::questions_to_look_at(not_known.len(), lang),
-            words(lang).after_misses,
-        )
+    } else if right.len() < count {
+        let headline = words::questions_to_look_at(count - right.len(), lang);
+        result::head(&standing, &headline, words(lang).after_misses)
     } else {
         result::head(&standing, words(lang).all_right, words(lang).after_all_right)
     }
 }
 
-/// The belief fails in the picture of its first answer.
+/// The belief opens to the card of its first answer. Further answers follow in rows of their own.
 fn belief_row(data: &QuizData, held: &HeldBelief<'_>, was_held: bool) -> Html {
     let Answered { props, answer } = held.answers[0];
-    let picture = feedback::picture(props, answer, true).map(|picture| html! {
+    let card = html! {
         <>
             <p class="fl-asked">{ title(props) }</p>
-            { props.question().chosen(answer).and_then(|choice| feedback::paragraph(&choice.feedback)) }
-            <div class="fl-alive">{ picture }</div>
-        </>
-    });
-    let answers = html! {
-        <>
-            <p class="fl-small-print">{ words(data.lang).your_answers }</p>
-            <ul>{ answer_row(held.answers[0], Html::default()) }{ for answer_rows(&held.answers[1..]) }</ul>
+            { result::card(props, answer) }
+            <ul>{ for answer_rows(&held.answers[1..]) }</ul>
         </>
     };
     html! {
         <li key={held.id.clone()} data-belief={held.id.clone()}>
             if was_held { <p class="fl-small-print">{ words(data.lang).as_before }</p> }
-            { result::belief(data, held.view, picture, Some(answers)) }
-            { feedback::link(props, answer) }
+            { result::belief(held.view, card::invitation(props, answer), card) }
         </li>
     }
 }
 
+/// Questions that each open to their card.
 fn answer_rows(answers: &[Answered<'_>]) -> Vec<Html> {
-    let with_picture = |answered: &Answered<'_>| {
-        answer_row(*answered, feedback::picture_and_link(answered.props, answered.answer, true))
-    };
-    answers.iter().map(with_picture).collect()
-}
-
-/// A question that opens with the reader's answer and the right one. A figure in it wakes up only then.
-fn answer_row(answered: Answered<'_>, picture: Html) -> Html {
-    let Answered { props, answer } = answered;
-    let question = props.question();
-    html! {
-        <li key={props.place}>
-            <details data-chosen={options::result(question, answer)}>
-                <summary>{ title(props) }</summary>
-                { facts(props) }
-                { chosen(answered) }
-                if question.is_solved_by(answer) {
-                    { feedback::paragraph(&question.explain) }
-                } else {
-                    { feedback::solution(props) }
-                }
-                { picture }
-            </details>
-        </li>
-    }
-}
-
-/// The question's number, and the colleague's words or else its text.
-fn title(props: &QuestionProps) -> Html {
-    let text = match &props.question().kind {
-        Kind::Claim(claim) => quoted(&claim.says),
-        _ => with_code(&props.question().stem),
-    };
-    html! { <>{ words::question_label(props.place + 1, props.quiz.lang) }{ text }</> }
-}
-
-/// What the title leaves out.
-fn facts(props: &QuestionProps) -> Option<Html> {
-    let question = props.question();
-    match &question.kind {
-        Kind::Claim(own) => {
-            Some(html! { <>{ feedback::paragraph(&question.stem) }{ claim::code(props, own) }</> })
+    let row = |&Answered { props, answer }: &Answered<'_>| {
+        html! {
+            <li key={props.place}>
+                <details data-chosen={options::result(props.question(), answer)}>
+                    <summary>{ title(props) }</summary>
+                    { result::card(props, answer) }
+                </details>
+            </li>
         }
-        Kind::Choose(choose) => feedback::paragraph(&choose.facts),
-        Kind::Change(_) | Kind::Order(_) => None,
-    }
+    };
+    answers.iter().map(row).collect()
 }
 
-/// The reader's option, with its mark and its feedback.
-fn chosen(Answered { props, answer }: Answered<'_>) -> Option<Html> {
-    let choice = props.question().chosen(answer)?;
-    Some(html! {
-        <>
-            <p class="fl-given-answer">
-                <span class="fl-mark-of-choice"><strong>{ options::mark(props, choice) }</strong>{ props.words().you_said }</span>
-                { options::text(props, choice) }
-            </p>
-            { feedback::paragraph(&choice.feedback) }
-        </>
-    })
+fn title(props: &QuestionProps) -> Html {
+    html! { <>{ words::question_label(props.place + 1, props.quiz.lang) }{ result::subject(props) }</> }
 }

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     islands::quiz::{
         data::{QuizData, QuizProps},
-        kinds::{QuestionProps, form, options, single_click},
+        kinds::{QuestionProps, QuizContext, form, options, single_click},
     },
     ui::{
         hooks::use_window_event, list::each, note::note, translatable::translatable,
@@ -25,8 +25,10 @@ use yew::prelude::*;
 
 #[component]
 pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
-    let quiz = use_memo((), |()| quiz_context(data, data.quiz.items.clone()));
     let state = use_state_eq(|| TestState::load(data));
+    let quiz = use_memo(state.question_ids.clone(), |_| {
+        quiz_context(data, state.questions(data).into_iter().cloned().collect())
+    });
     let current = state.current();
     let count = quiz.questions.len();
     let root = use_screen(current);
@@ -58,10 +60,13 @@ pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
     let lang = data.lang;
     let is_finished = current == count;
     let is_guest = data.self_test.as_ref().is_some_and(|test| test.is_guest);
+    let is_former = !data.unasked.is_empty() && state.question_ids != state::ids_on_page(data);
     translatable(html! {
-        <div class="fl fl-quiz fl-whole-page fl-self-test" lang={lang.as_tag()} ref={root} data-begun={(current > 0).then_some("")}>
+        <div class="fl fl-quiz fl-whole-page fl-self-test" lang={lang.as_tag()} ref={root}
+            data-begun={(current > 0).then_some("")} data-former={is_former.then_some("")}>
             <progress max={count.to_string()} value={(current + 1).to_string()} hidden={is_finished} aria-hidden="true" />
             { each(questions.iter().map(|props| question(props, data, &state))) }
+            <div class="fl-paper">if is_former { { paper(data) } }</div>
             <p class="fl-small-print" hidden={!is_guest}>{ words(lang).goes_to_host }</p>
             <div class="fl-quiz-result">if is_finished { { findings::view(data, &questions, &state, is_guest) } }</div>
             { note(if state.is_lost { common_words::words(lang).not_saved } else { "" }) }
@@ -70,6 +75,24 @@ pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
             </div>
         </div>
     })
+}
+
+/// Today's questions, for a reader whose attempt has others: the printed key is for these.
+fn paper(data: &Rc<QuizData>) -> Html {
+    let quiz = Rc::new(QuizContext {
+        name: "paper".to_owned(),
+        ..quiz_context(data, data.quiz.items.clone())
+    });
+    each((0..quiz.questions.len()).map(|place| {
+        let props = QuestionProps { quiz: quiz.clone(), place, is_current: false, next: None };
+        let options = options::view(&props, &Answer::Nothing, false, false, &Callback::noop());
+        form(
+            &props,
+            &Answer::Nothing,
+            false,
+            html! { <div class="fl-answer-part">{ options }</div> },
+        )
+    }))
 }
 
 fn question(props: &QuestionProps, data: &Rc<QuizData>, state: &UseStateHandle<TestState>) -> Html {
@@ -84,8 +107,8 @@ fn question(props: &QuestionProps, data: &Rc<QuizData>, state: &UseStateHandle<T
         let state = state.clone();
         Callback::from(move |answer| {
             let next = state.answered(place, answer, &data);
-            if let Some(graded) = &next.answers[place] {
-                announce(&data.lesson, &data.quiz.items[place], graded);
+            if let Some(Some(graded)) = next.answers.get(place) {
+                announce(&data.lesson, next.questions(&data)[place], graded);
             }
             state.set(next);
         })

@@ -6,7 +6,7 @@ use crate::{
 };
 use fencelab_lesson::{
     question::{Answer, Question},
-    record::{StoredAnswer, earlier_beliefs, key, parts_of_pick, save_earlier_beliefs},
+    record::{StoredAnswer, TestForm, earlier_beliefs, key, parts_of_pick, save_earlier_beliefs},
     review::{CheckedAnswer, TopicView},
 };
 use wasm_bindgen::JsCast;
@@ -14,6 +14,8 @@ use web_sys::{Event, StorageEvent};
 
 #[derive(Clone, PartialEq, Default)]
 pub struct TestState {
+    /// The ids of the attempt's questions.
+    pub question_ids: Vec<String>,
     /// For each question, the answer that the reader has given.
     pub answers: Vec<Option<Graded>>,
     /// The option that's chosen on the screen, and not yet given.
@@ -31,19 +33,33 @@ impl TestState {
             let is_lucky = stored.is_guess;
             Some(Graded { is_lucky, ..Graded::new(question, stored.answer_to(question)?, false) })
         };
+        let question_ids = match own_form(data) {
+            Some(form) => form.attempt(&Area::Browser),
+            None => ids_on_page(data),
+        };
         Self {
-            answers: data.quiz.items.iter().map(load_answer).collect(),
+            answers: question_ids.iter().map(|id| load_answer(data.question(id)?)).collect(),
+            question_ids,
             earlier_beliefs: earlier_beliefs(&Area::Browser, &data.lesson),
             ..Self::default()
         }
     }
 
+    /// The attempt's questions.
+    pub fn questions<'a>(&self, data: &'a QuizData) -> Vec<&'a Question<String>> {
+        self.question_ids.iter().filter_map(|id| data.question(id)).collect()
+    }
+
     /// Forgets the answers. The cards stay, and so does a host's score.
     pub fn restart(data: &QuizData) -> Self {
-        for question in &data.quiz.items {
-            StoredAnswer::forget(&Area::Browser, &data.lesson, &question.id);
+        let question_ids = ids_on_page(data);
+        match own_form(data) {
+            Some(form) => form.forget_attempt(&Area::Browser),
+            None => question_ids
+                .iter()
+                .for_each(|id| StoredAnswer::forget(&Area::Browser, &data.lesson, id)),
         }
-        Self { answers: vec![None; data.quiz.items.len()], ..Self::default() }
+        Self { answers: vec![None; question_ids.len()], question_ids, ..Self::default() }
     }
 
     /// The place of the first open question or, at the end, the number of questions.
@@ -55,16 +71,20 @@ impl TestState {
     pub fn answered(&self, place: usize, answer: Answer, data: &QuizData) -> Self {
         // "Back" can bring a page that hasn't heard of later answers.
         let stored = Self::load(data);
-        if stored.answers[place].is_some() {
+        let is_other_attempt = stored.question_ids != self.question_ids && !self.is_lost;
+        if is_other_attempt || stored.answers.get(place).is_some_and(Option::is_some) {
             return stored;
         }
 
-        let question = &data.quiz.items[place];
+        let question = self.questions(data)[place];
         let stored = StoredAnswer::new(question, &answer, false);
         let mut next = Self { picked: Answer::Nothing, ..self.clone() };
+        if let Some(form) = own_form(data) {
+            next.is_lost |= !form.save_attempt(&Area::Browser, &self.question_ids);
+        }
         next.is_lost |= !stored.save(&Area::Browser, &data.lesson, &question.id);
         next.answers[place] = Some(Graded::new(question, answer, false));
-        if next.current() == data.quiz.items.len() {
+        if next.current() == next.answers.len() {
             next.finish(data);
         }
         next
@@ -82,7 +102,7 @@ impl TestState {
                 !save_earlier_beliefs(&Area::Browser, &data.lesson, &self.earlier_beliefs);
         }
 
-        let answers = data.quiz.items.iter().zip(self.answers.iter().flatten());
+        let answers = self.questions(data).into_iter().zip(self.answers.iter().flatten());
         let answers = answers.map(|(item, graded)| CheckedAnswer {
             item,
             option: item.chosen(&graded.answer).map(|choice| choice.id.as_str()),
@@ -92,6 +112,16 @@ impl TestState {
         });
         self.is_lost |= !memory.finished_test(&answers.collect::<Vec<_>>(), &data.topics);
     }
+}
+
+/// The form whose attempts this browser keeps. `None` where a host's attempt has chosen the questions.
+fn own_form(data: &QuizData) -> Option<&TestForm> {
+    let test = data.self_test.as_ref()?;
+    (!test.has_attempt && !data.still).then_some(&test.form)
+}
+
+pub fn ids_on_page(data: &QuizData) -> Vec<String> {
+    data.quiz.items.iter().map(|question| question.id.clone()).collect()
 }
 
 /// Whether a `storage` event says that another tab has gone on with this test.

@@ -1,0 +1,9 @@
+CREATE TABLE orders (id int PRIMARY KEY, state varchar(8), fence bigint NOT NULL DEFAULT 0);
+INSERT INTO orders VALUES (7, 'open', 0);
+
+-- worker A: state = 'paid'
+-- worker B: state = 'refunded'
+UPDATE orders SET state = :state WHERE id = 7;
+
+-- result
+SELECT id, state FROM orders;

@@ -1,0 +1,58 @@
+//! The fix of a wrong claim: a second claim about the changed code, which holds.
+
+use super::{claim::Proof, texts::Texts};
+use crate::text::Words;
+use fencelab::wording::Lang;
+use serde::{Deserialize, Serialize};
+
+/// What to change, and what that is good for. A page gets each field that isn't skipped.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Fix<Text = Words> {
+    /// The claim's whole listing with the change. Each line begins with `+`, `-` or a space.
+    pub patch: Text,
+    /// Whether the changed listing is anything but the SQL that ran.
+    pub is_pseudocode: bool,
+    /// What holds with the change. It may be less than the colleague has claimed.
+    pub promise: Text,
+    /// What the change doesn't cover. It may be empty.
+    pub limit: Text,
+    /// The address of tested code: `https://…`, or a path below the root of a language.
+    pub link: Option<String>,
+    /// The figure of the same accident with the change, as `PAGE/NAME`.
+    pub figure: String,
+    /// What only the build has.
+    #[serde(skip)]
+    pub evidence: FixEvidence,
+}
+
+/// What the build runs to check a fix.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct FixEvidence {
+    /// The promise has to hold here.
+    pub with: Proof,
+    /// The promise has to fail here.
+    pub without: Proof,
+    /// The harm that the promise denies, if no goal says that. It also applies to the figure.
+    pub property: Option<String>,
+    /// The SQL statements in the changed listings.
+    pub statements: Vec<String>,
+}
+
+impl Fix {
+    pub(super) fn list_texts<'a>(&'a self, texts: &mut Texts<'a>) {
+        texts.needed.push(&self.promise);
+        texts.optional.push(&self.limit);
+    }
+
+    pub(super) fn in_lang(&self, lang: Lang) -> Fix<String> {
+        Fix {
+            patch: self.patch.to_lang(lang),
+            is_pseudocode: self.is_pseudocode,
+            promise: self.promise.to_lang(lang),
+            limit: self.limit.to_lang(lang),
+            link: self.link.clone(),
+            figure: self.figure.clone(),
+            evidence: self.evidence.clone(),
+        }
+    }
+}
