@@ -3,8 +3,8 @@ store Seat  accepts any
 
 0ms    A acquire
 10ms   A read
-40ms   A write "Ann" delay 100ms
+40ms   A write "Ann" from read delay 100ms
 70ms   A release
 80ms   B acquire
 100ms  B read
-200ms  B write "Bob"
+200ms  B write "Bob" from read

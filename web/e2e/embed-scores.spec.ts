@@ -106,7 +106,7 @@ test("an LMS hears nothing from the next lesson", async ({ page, course }) => {
 
   await choose(frame, "renewed-and-checked", "database");
   await frame.locator("a[rel=next]").click();
-  await awake(frame, "sortable-uuid");
+  await awake(frame, "uuid-by-time");
   expect(await page.evaluate("cmi")).toEqual(record);
 });
 

@@ -29,7 +29,7 @@ test("a reload, or going back, keeps the reader among a lesson's last questions"
   await page.setViewportSize({ width: 390, height: 780 });
   await page.goto("/zh/03-token/");
   await wake(page, "main > fencelab-quiz, fencelab-level");
-  const asked = page.locator("[data-item=sortable-uuid]");
+  const asked = page.locator("[data-item=uuid-by-time]");
   await asked.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top - 200));
   for (const comeBack of [() => page.reload(), () => page.goto("/zh/glossary/").then(() => page.goBack())]) {
     await comeBack();

@@ -11,8 +11,8 @@ async function finish(page: Page, numbers: number[], sql = FENCED): Promise<void
   await page.goto("/en/");
   const store = (lessons: HTMLElement[], [numbers, sql]: readonly [number[], string]): void => {
     for (const { dataset } of lessons.filter((_, place) => numbers.includes(place + 1))) {
-      for (const item of dataset["items"]?.split(" ") ?? [])
-        localStorage.setItem(`fencelab:1:${dataset["lesson"]}:quiz:${item}`, "");
+      for (const ids of dataset["items"]?.split(" ") ?? [])
+        localStorage.setItem(`fencelab:1:${dataset["lesson"]}:quiz:${ids.split("/")[0]}`, "");
       const level = dataset["levels"];
       if (level) localStorage.setItem(`fencelab:1:level:${level}`, `solved\t${level.startsWith("sql-") ? sql : ""}`);
     }
@@ -62,7 +62,7 @@ test("a begun lesson continues at the first thing that's left, and its end links
   await expect(links).toHaveText([/^Review “.+”$/]);
 
   const items = await page.locator("[data-current]").getAttribute("data-items");
-  const [item] = items?.split(" ") ?? [];
+  const [item] = items?.split(/[ /]/) ?? [];
   await page.evaluate((item) => localStorage.removeItem(`fencelab:1:03-token:quiz:${item}`), item);
   await page.evaluate(() => localStorage.setItem("fencelab:1:level:price", "solved\t"));
   await page.reload();

@@ -1,5 +1,6 @@
 // The self-test on a phone, from the front page to the review. Its rules for cards are tested in web/site/src/tests/memory.
 import { expect, mergeTests, type Page } from "@playwright/test";
+import released from "../../tests/compat/346db866/self-tests/site.json" with { type: "json" };
 import { test as withCourse } from "./course";
 import { LANGS, resize } from "./lesson";
 import { test as withLms } from "./lms";
@@ -57,9 +58,15 @@ test("a believer gets no feedback until the end, then watches the belief fail, a
   await expect(page.locator(".fl-result-head")).toContainText(
     /8 of 10 right.*point to 1 mistaken belief.*about \d+ minute/,
   );
-  await expect(page.locator(".fl-beliefs")).toContainText("The fix:");
   await expect(page.getByText("1 that you didn't know")).toBeVisible();
   await watchItFail(page, "lock-once");
+  await expect(page.getByText(/^The answer is “No\./).first()).toBeVisible();
+  await page.getByRole("button", { name: "With the fix" }).tap();
+  await expect(page.locator(".fl-beliefs .fl-added", { hasText: "INSERT" })).toBeVisible();
+  await expect(page.locator(".fl-beliefs [data-remedy] .fl-result > [data-impact=fine]")).toContainText(
+    "whose INSERT gets in",
+  );
+  await expect(page.locator(".fl-beliefs").getByRole("button")).toHaveText(["Watch it fail", "With the fix", "Edit"]);
   await page.getByRole("link", { name: "Read the first section" }).tap();
   await expect(page).toHaveURL(/questions\/cron\/$/);
 
@@ -72,11 +79,13 @@ test("a believer gets no feedback until the end, then watches the belief fail, a
   await page.goto("/en/review/");
   await expect(page.getByRole("button", { name: "Answer today's 2 questions" })).toBeVisible();
   await watchItFail(page, "lock-once");
+  await expect(page.locator(".fl-beliefs .fl-asked")).toContainText("The day's report never goes out twice");
 });
 
 test("the way back from a section leads to its belief", async ({ page }) => {
   await takeTest(page, "en", ["lasts-until-done", "lock-once", "redlock", "is-owner", "unlock", "uuid", "newest-only"]);
   const last = page.locator(".fl-beliefs > li").last();
+  await last.locator("summary").first().tap();
   await last.getByRole("link").tap();
   await page.waitForURL(/02-timeline/);
   await page.goBack();
@@ -91,6 +100,7 @@ test("lesson 8 leads to the second form, which says which beliefs have gone", as
   await page.locator("nav .go:not(.quiet)").tap();
   await answerClaims(page, await claimsOf(page, "self-test-2"), ["lock-once", "unlock"]);
   await page.reload();
+  await expect(page.locator(".fl-standing")).toContainText("8 of 10 right · 8 of 10 in the first test");
   await expect(page.locator("[data-ideas=gone] li")).toHaveText([/UUID/]);
   await expect(page.locator(".fl-beliefs > li", { hasText: "chosen this before" })).toHaveAttribute(
     "data-belief",
@@ -160,6 +170,21 @@ test("paper has all claims and the key, whatever was answered", async ({ page })
   await expect(page.locator(".fl-question:visible")).toHaveCount(10);
   await expect(page.locator(".answer-key li:visible")).toHaveCount(10);
   await expect(page.locator(".fl-result-head")).toBeHidden();
+});
+
+test("an attempt with earlier questions prints today's, and is taken again with today's", async ({ page }) => {
+  await page.goto("/en/");
+  await page.evaluate((entries) => Object.assign(localStorage, entries), released.finished);
+  await page.goto("/en/self-test/");
+  await expect(page.locator(".fl-result-head")).toBeVisible();
+  const ids = (await claimsOf(page)).map(({ id }) => id);
+  await page.emulateMedia({ media: "print" });
+  expect(
+    await page.locator(".fl-question:visible").evaluateAll((all) => all.map(({ dataset }) => dataset["item"])),
+  ).toEqual(ids);
+  await page.emulateMedia({ media: "screen" });
+  await page.getByRole("button", { name: "Take it again" }).tap();
+  await expect(currentClaim(page)).toHaveAttribute("data-item", "billing-key");
 });
 
 test("an embed scores first answers only, and has no key", async ({ page, course, baseURL }) => {

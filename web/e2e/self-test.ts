@@ -39,5 +39,5 @@ export async function takeTest(page: Page, lang: string, beliefs: string[], form
 export async function watchItFail(root: Root, belief: string): Promise<void> {
   const row = root.locator(`.fl-beliefs > [data-belief=${belief}]`);
   await row.locator(".fl-watch > summary").click();
-  await expect(row.locator(".fl-alive > [data-awake]")).toBeInViewport({ ratio: 0.4 });
+  await expect(row.locator(".fl-alive > [data-awake]:visible")).toBeInViewport({ ratio: 0.4 });
 }

@@ -119,10 +119,10 @@ test("a wrong answer to a question that has moved can be put right, over two ses
   await answerRight(frame, lms.files, "report-with-nobody");
   await expect.poll(() => lms.records["ada"]).toMatchObject({ [SCORE]: "100", [STATUS]: "completed" });
   await expectShown(await lms.launch(page, "bob"), [
-    "colleague-timeout",
+    "colleague-key",
     "colleague-uuid",
     "colleague-renewal",
-    "colleague-comparison",
+    "colleague-if",
     "colleague-update",
     "level-tickets",
   ]);

@@ -103,7 +103,7 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
         await page.click(`${current} [name=next]:enabled`);
       }
       await page.click(".fl-watch > summary");
-      await page.sees(".fl-watch[open] > .fl-alive > [data-awake]");
+      await page.sees(".fl-watch[open] .fl-alive > [data-awake]");
     });
 
     test("SQLite finds an order that breaks a script", async ({ site }) => {

@@ -6,6 +6,7 @@ mod claims;
 mod copies;
 mod covered;
 mod embeds;
+mod fixes;
 mod markdown;
 mod memory;
 mod notes;

@@ -20,7 +20,10 @@ impl Case {
     /// An answer takes the place of the file's script, since a server judges a script by itself.
     pub fn new(file: &str, answer: Option<&str>, faults: u8) -> Self {
         let file = answer.map_or_else(|| file.to_owned(), |answer| with_script(file, answer));
-        let settings = Settings { faults, ..Settings::default() };
+        Self::with_settings(file, Settings { faults, ..Settings::default() })
+    }
+
+    pub fn with_settings(file: String, settings: Settings) -> Self {
         let mut sqlite = Sqlite::new().expect("it opens");
         let report = check(&mut sqlite, &Exercise::read(&file), None, settings).expect(&file);
         Self { file, report }

@@ -4,6 +4,7 @@ mod cases;
 mod claims;
 mod dialects;
 mod figures;
+mod fixes;
 mod generator;
 mod inside;
 mod job_table;

@@ -144,5 +144,5 @@ fn each_lease_can_expire_unless_no_pause_is_that_long() {
 
     put(&folder.join("lessons/01-first/race.sql"), script);
     assert_eq!(told(&folder), "");
-    assert!(built(&folder)["en/01-first/index.html"].contains("In the right result, price is 95."));
+    assert!(built(&folder)["en/01-first/index.html"].contains("But price should be 95."));
 }

@@ -16,17 +16,17 @@ const STOCK: &str = "CREATE TABLE stock (id int PRIMARY KEY, n int NOT NULL);\nI
     -- never\nSELECT n FROM stock WHERE n < 0;\n";
 const UNLOCK: &str = "lock L lease 10s\nstore S\nworker A, B:\n  acquire\n  write +1\n  release\n";
 
-/// The manual's timeline, question and belief.
-fn manual() -> [String; 3] {
+/// The manual's timeline, question, fix and belief.
+pub(super) fn manual() -> [String; 4] {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/claims.md");
     let text = fs::read_to_string(file).expect("the manual");
     let blocks = text.split("```").skip(1).step_by(2);
     let blocks: Vec<_> = blocks.map(|block| block.trim_start_matches("toml").to_owned()).collect();
-    blocks.try_into().expect("three blocks")
+    blocks.try_into().expect("four blocks")
 }
 
 fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
-    let [timeline, mut question, _] = manual();
+    let [timeline, mut question, ..] = manual();
     for (piece, by) in changes {
         assert!(question.contains(piece), "{piece}");
         question = question.replace(piece, by);

@@ -6,7 +6,7 @@ use crate::{
     content::{book::Book, lesson::Lesson, questions},
 };
 use fencelab::{ids::Cast, timeline::parse, wording::Lang};
-use fencelab_lesson::question::{Kind, Proof};
+use fencelab_lesson::question::{FixEvidence, Kind, Proof};
 use std::{fs, path::Path};
 
 const LESSON: &str = r#"
@@ -150,6 +150,7 @@ fn a_page_reads_each_question_as_the_build_has_it() {
             let read = serde_json::from_value(serde_json::json!(built)).expect("a question");
             if let Kind::Claim(claim) = &mut built.kind {
                 claim.proof = Proof::default();
+                claim.fix.iter_mut().for_each(|fix| fix.evidence = FixEvidence::default());
             }
             assert_eq!(built, read);
         }

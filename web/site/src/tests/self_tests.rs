@@ -1,6 +1,7 @@
 //! An author's self-test, starting from the manual's example.
 
 use super::{built, put, scratch, starter, told};
+use serde_json::{Value, json};
 use std::{fs, path::Path};
 
 const PROSE: &str = "One question.\n\n{{quiz claims}}\n";
@@ -34,7 +35,7 @@ fn a_self_test_alone_makes_a_site_with_a_key_a_package_and_a_review() {
     let is_key_first = questions.find("It runs on.") < questions.find("s stopped.");
     let [right, wrong] = if is_key_first { ['A', 'B'] } else { ['B', 'A'] };
     assert!(key.contains(&format!("<b>{right}. </b>Expiry only deletes")), "{key}");
-    assert!(key.contains(&format!("{wrong}. “When a lock expires")), "{key}");
+    assert!(key.contains(&format!("{wrong}. “Only the lock")), "{key}");
 
     assert!(site["en/index.html"].contains("Quiz: Do you trust your lock?"));
     assert!(site["en/teach/index.html"].contains("scorm/self-test.zip"));
@@ -73,4 +74,24 @@ fn a_mistake_in_a_self_test_is_named() {
         fs::remove_dir_all(folder).expect("removed");
         assert!(found.contains(error), "{error}: {found}");
     }
+}
+
+#[test]
+fn a_replaced_question_stays_for_earlier_attempts() {
+    let (_, question) = manual().split_once("id = \"claims\"").expect("a quiz");
+    let former =
+        question.replace("id = \"after-expiry\"", "id = 'old'\nreplaced_by = 'after-expiry'");
+    let data = format!("{}\n[[quiz]]\nid = 'former'{former}", manual());
+    let folder = scratch("replaced");
+    add(&folder, "self-test", &data.replace("'after-expiry'", "'other'"), PROSE);
+    assert!(told(&folder).contains("(old/replaced_by): `replaced_by` has to be the id"));
+
+    add(&folder, "self-test", &data, PROSE);
+    assert_eq!(told(&folder), "");
+    let site = built(&folder);
+    let quiz: Value = serde_json::from_str(&site["en/self-test/quiz-claims.json"]).expect("JSON");
+    assert_eq!(quiz["selfTest"]["form"]["current"], json!(["after-expiry"]));
+    assert_eq!(quiz["selfTest"]["form"]["original"], json!(["old"]));
+    assert_eq!(quiz["unasked"][0]["id"], "old");
+    assert!(!site["en/self-test/index.html"].contains("data-item=\"old\""));
 }

@@ -4,7 +4,8 @@ use super::{QuizFile, Reader, course::COURSE};
 use fencelab_lesson::{question::Kind, review::CheckedAnswer};
 
 fn forms() -> [&'static QuizFile; 2] {
-    let mut forms = COURSE.pages.iter().filter(|file| file.self_test.is_some());
+    let mut forms =
+        COURSE.pages.iter().filter(|file| file.self_test.is_some() && file.quiz.id == "claims");
     [(); 2].map(|()| forms.next().expect("two forms"))
 }
 
@@ -65,7 +66,7 @@ fn not_knowing_makes_a_topic_due_and_names_nothing() {
 #[test]
 fn each_form_has_ten_claims_on_the_commonest_beliefs_without_the_words_of_the_course() {
     let beliefs = "expiry uuid renew-first application-check lasts-until-done lock-once look-first redlock keep-alive unlock \
-        needs-lock is-owner consensus-excludes zk-no-timeout";
+        needs-lock is-owner consensus-excludes zk-no-timeout still-running unlock-in-transaction";
     for form in forms() {
         let items = &form.quiz.items;
         assert_eq!(items.len(), 10);

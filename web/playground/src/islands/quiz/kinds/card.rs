@@ -10,8 +10,9 @@ use yew::prelude::*;
 pub struct CardProps {
     pub question: QuestionProps,
     pub answer: Answer,
-    /// Whether the card stands without its question, so that it has to repeat the reader's answer.
-    pub is_alone: bool,
+    /// If the card stands without its question, the words that recall it. It then has the answer and its explanation, too.
+    #[prop_or_default]
+    pub reminder: Option<Html>,
 }
 
 /// What the second half of the switch shows.
@@ -56,7 +57,7 @@ pub fn watch_label(fails: bool, words: &Words) -> &'static str {
 
 /// Both sides stay in the page, so that each keeps its slider's position.
 #[component]
-pub fn Card(CardProps { question: props, answer, is_alone }: &CardProps) -> Html {
+pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html {
     let shows_remedy = use_state_eq(|| false);
     let picture = Picture::of(props, answer);
     let remedy = Remedy::of(props, picture.as_ref());
@@ -70,9 +71,10 @@ pub fn Card(CardProps { question: props, answer, is_alone }: &CardProps) -> Html
         <div class="fl-card">
             { remedy.map(|remedy| switch(props, remedy, fails, &shows_remedy)) }
             <div class="fl-card-side" hidden={*shows_remedy}>
+                if reminder.is_some() { { feedback::paragraph(feedback::explanation(props, answer)) } }
                 { listing(props, remedy) }
                 <div class="fl-alive">{ picture.and_then(|picture| picture.view(props)) }</div>
-                { answers(props, answer, *is_alone) }
+                { answers(props, answer, reminder.clone()) }
                 if remedy.is_none() { { advice(props, answer) } }
                 { feedback::link(props, answer) }
             </div>
@@ -110,14 +112,16 @@ fn listing(props: &QuestionProps, remedy: Option<Remedy<'_>>) -> Option<Html> {
 }
 
 /// What the reader has said, and the right option. Below a question, only what isn't there already.
-fn answers(props: &QuestionProps, answer: &Answer, is_alone: bool) -> Html {
+fn answers(props: &QuestionProps, answer: &Answer, reminder: Option<Html>) -> Html {
+    let is_alone = reminder.is_some();
     let question = props.question();
     let chosen = question.chosen(answer);
     let is_wrong = chosen.is_some_and(|choice| !question.is_right(choice));
     html! {
         <div class="fl-card-answers">
+            { reminder }
             if let Some(choice) = chosen.filter(|_| is_alone && is_wrong) {
-                <p class="fl-small-print">{ props.words().you_said }{ " “" }{ options::text(props, choice) }{ "”" }</p>
+                <p class="fl-small-print">{ props.words().you_chose }{ "“" }{ options::text(props, choice) }{ "”" }</p>
             }
             if is_alone || is_wrong { { feedback::key(props) } }
         </div>
@@ -142,7 +146,7 @@ fn advice(props: &QuestionProps, answer: &Answer) -> Html {
 /// A belief's own sentence on what to do.
 pub fn direction(sentence: &str, words: &Words) -> Option<Html> {
     (!sentence.is_empty()).then(
-        || html! { <p class="fl-belief-fix"><b>{ words.instead }</b>{ with_code(sentence) }</p> },
+        || html! { <p class="fl-belief-fix"><b>{ words.in_general }</b>{ with_code(sentence) }</p> },
     )
 }
 

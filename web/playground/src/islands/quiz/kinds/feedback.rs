@@ -68,7 +68,7 @@ pub(super) fn key(props: &QuestionProps) -> Option<Html> {
 }
 
 /// One explanation of an answer: why it's wrong, or else why the right one is right.
-pub fn explanation<'a>(props: &'a QuestionProps, answer: &Answer) -> &'a str {
+pub(super) fn explanation<'a>(props: &'a QuestionProps, answer: &Answer) -> &'a str {
     let question = props.question();
     let wrong = question.chosen(answer).filter(|choice| !question.is_right(choice));
     let Some(choice) = wrong else { return &question.explain };

@@ -61,8 +61,7 @@ fn below_reason(props: &QuestionProps, state: &AnswerState) -> Option<Html> {
     if !matches!(props.question().kind, Kind::Claim(_)) {
         return feedback::below_reason(props, state);
     }
-    let card =
-        || html! { <Card question={props.clone()} answer={state.answer.clone()} is_alone=false /> };
+    let card = || html! { <Card question={props.clone()} answer={state.answer.clone()} /> };
     state.is_checked.then(card)
 }
 

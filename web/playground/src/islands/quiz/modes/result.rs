@@ -4,7 +4,7 @@ use super::words;
 use crate::{
     islands::quiz::{
         data::QuizData,
-        kinds::{QuestionProps, card::Card, feedback},
+        kinds::{QuestionProps, card::Card},
     },
     ui::{events::PageEvent, spans::with_code},
 };
@@ -66,14 +66,10 @@ pub fn belief(belief: &BeliefView, invitation: &str, card: Html) -> Html {
     }
 }
 
-/// The card of an answer, below one explanation. Its figures wake up only once it's opened.
-pub fn card(props: &QuestionProps, answer: &Answer) -> Html {
-    html! {
-        <>
-            { feedback::paragraph(feedback::explanation(props, answer)) }
-            <Card question={props.clone()} answer={answer.clone()} is_alone=true />
-        </>
-    }
+/// The card of an answer, away from its question. `subject` recalls that, unless it already stands above the card.
+pub fn card(props: &QuestionProps, answer: &Answer, subject: Option<Html>) -> Html {
+    let reminder = html! { if let Some(subject) = subject { <p class="fl-asked">{ subject }</p> } };
+    html! { <Card question={props.clone()} answer={answer.clone()} {reminder} /> }
 }
 
 /// What a question is about: the colleague's words, or else its text.

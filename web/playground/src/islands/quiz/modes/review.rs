@@ -127,7 +127,7 @@ fn named_belief(
     if let Some((question, answer)) = last_answer(data, topic) {
         let quiz = Rc::new(quiz_context(data, vec![question.clone()]));
         let props = QuestionProps { quiz, place: 0, is_current: false, next: None };
-        let card = html! { <><p class="fl-asked">{ result::subject(&props) }</p>{ result::card(&props, &answer) }</> };
+        let card = result::card(&props, &answer, Some(result::subject(&props)));
         return result::belief(belief, card::invitation(&props, &answer), card);
     }
 

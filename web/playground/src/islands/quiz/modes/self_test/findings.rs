@@ -156,8 +156,7 @@ fn belief_row(data: &QuizData, held: &HeldBelief<'_>, was_held: bool) -> Html {
     let Answered { props, answer } = held.answers[0];
     let card = html! {
         <>
-            <p class="fl-asked">{ title(props) }</p>
-            { result::card(props, answer) }
+            { result::card(props, answer, Some(title(props))) }
             <ul>{ for answer_rows(&held.answers[1..]) }</ul>
         </>
     };
@@ -176,7 +175,7 @@ fn answer_rows(answers: &[Answered<'_>]) -> Vec<Html> {
             <li key={props.place}>
                 <details data-chosen={options::result(props.question(), answer)}>
                     <summary>{ title(props) }</summary>
-                    { result::card(props, answer) }
+                    { result::card(props, answer, None) }
                 </details>
             </li>
         }

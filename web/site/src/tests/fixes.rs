@@ -1,0 +1,169 @@
+//! An author's fix of a wrong claim, starting from the manual's example.
+
+use super::{built, claims::manual, put, scratch, told};
+use serde_json::Value;
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
+
+const HEAD: &str = "title = 't'\ndescription = 'd'\n\
+    timelines = { renewed = 'renewed.tl', fenced = 'fenced.tl', lucky = 'lucky.tl' }\n[[quiz]]\nid = 'check'\n";
+const PROOF: &str = "proof = \"fenced.tl\"";
+const SAVE: &str = "save(price, lock.token)  # fenced";
+
+const LEADER: &str = "lock L\nstore S accepts any\n\
+    worker A:\n  acquire\n  write \"90\" operation 1\n  write \"85\" operation 2\n\
+    worker B:\n  acquire\n  write \"95\" operation 1\n  write \"99\" operation 2\n";
+const MAIL: &str = "store Runs accepts absent\nstore S = 0\nworker A, B:\n  write \"day\" to Runs\n  if rejected: stop\n  write +1 to S\n";
+const PRICE: &str = "CREATE TABLE product (id int PRIMARY KEY, price int, fence int NOT NULL);\n\
+    INSERT INTO product VALUES (7, 100, 0);\n-- worker A: price = 90\n-- worker B: price = 95\n\
+    UPDATE product SET price = :price WHERE id = 7;\n-- result\nSELECT id, price FROM product;\n";
+const FENCED: &str =
+    "UPDATE product SET price = :price, fence = :token WHERE id = 7 AND fence < :token;";
+
+fn proofs(timeline: &str) -> Vec<(&'static str, String)> {
+    let fenced = timeline.replace("any", "token > seen");
+    let with_script =
+        |script: &str| PRICE.replace("UPDATE product SET price = :price WHERE id = 7;", script);
+    let raise = "UPDATE product SET fence = :token WHERE id = 7 AND fence < :token;";
+    let goal = "always S <= 1\n";
+    vec![
+        ("renewed.tl", timeline.to_owned()),
+        ("lucky.tl", timeline.replace("pause 15s", "pause 1s drag")),
+        ("raised.tl", fenced.replace("14s  B", "13s  B raise\n14s  B")),
+        ("silent.tl", fenced.replace("14s  B write \"price 95\"", "14s  B write \"price 90\"")),
+        ("fenced.tl", fenced),
+        ("leader.tl", LEADER.to_owned()),
+        ("leader-once.tl", LEADER.replace("any", "token > seen")),
+        ("leader-numbered.tl", LEADER.replace("any", "token + operation > seen")),
+        ("mail.tl", MAIL.replace("  if rejected: stop\n", "")),
+        ("mail-once.tl", format!("{MAIL}{goal}")),
+        (
+            "mail-never.tl",
+            format!("{}{goal}", MAIL.replace("if rejected: stop\n  write +1 to S", "read S")),
+        ),
+        ("price.sql", PRICE.to_owned()),
+        ("fenced.sql", with_script(FENCED)),
+        ("raised.sql", with_script(&format!("{raise}\n{FENCED} -- 0 rows is fine"))),
+        ("twice.sql", with_script(&format!("{FENCED}\n{FENCED}"))),
+        ("other.sql", with_script(FENCED).replace("SELECT id, price", "SELECT price")),
+    ]
+}
+
+/// Changes only the fix.
+fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
+    let [timeline, question, mut fix, _] = manual();
+    for (piece, by) in changes {
+        assert!(fix.contains(piece), "{piece}");
+        fix = fix.replace(piece, by);
+    }
+    let folder = scratch(name);
+    let lesson = folder.join("lessons/01-first");
+    put(&lesson.join("lesson.toml"), format!("{HEAD}{question}{fix}"));
+    put(&lesson.join("en.md"), "{{quiz check}}\n");
+    for (file, text) in proofs(&timeline) {
+        put(&lesson.join(file), text);
+    }
+    folder
+}
+
+fn problems(name: &str, changes: &[(&str, &str)]) -> String {
+    let folder = lessons(name, changes);
+    let problems = told(&folder);
+    fs::remove_dir_all(folder).expect("removed");
+    problems
+}
+
+fn proved_by(with: &str, without: &str) -> String {
+    format!("proof = '{with}'\nwithout = '{without}'")
+}
+
+#[test]
+fn a_timeline_a_program_or_a_script_proves_a_fix() {
+    assert_eq!(problems("fix", &[]), "");
+    for (with, without) in [
+        ("leader-numbered.tl", "leader.tl"),
+        ("mail-once.tl", "mail.tl"),
+        ("fenced.sql", "price.sql"),
+    ] {
+        assert_eq!(problems("fix", &[(PROOF, &proved_by(with, without))]), "", "{with}");
+    }
+    assert_eq!(
+        problems("fix", &[(PROOF, &proved_by("fenced.sql", "price.sql")), (SAVE, FENCED)]),
+        ""
+    );
+}
+
+#[test]
+fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
+    let breaks = "lesson.toml:44 (just-renewed/fix/proof): with the fix, an order still breaks";
+    let needless = "lesson.toml:45 (just-renewed/fix/without): fenced";
+    let stops = "lesson.toml:44 (just-renewed/fix/proof): this fix also stops work that should be done: even when the workers take turns,";
+    for (with, without, error) in [
+        ("renewed.tl", "renewed.tl", breaks.to_owned()),
+        ("lucky.tl", "renewed.tl", breaks.to_owned()),
+        ("price.sql", "price.sql", breaks.to_owned()),
+        ("fenced.tl", "fenced.tl", format!("{needless}.tl keeps the promise without the fix")),
+        ("fenced.sql", "fenced.sql", format!("{needless}.sql keeps the promise without the fix")),
+        ("leader-once.tl", "leader.tl", format!("{stops} a write of A is rejected")),
+        ("raised.tl", "renewed.tl", format!("{stops} a write of B is rejected")),
+        ("silent.tl", "renewed.tl", format!("{stops} `S` ends as price 90 instead of price 95")),
+        ("mail-never.tl", "mail.tl", format!("{stops} nobody writes `S`")),
+        ("raised.sql", "price.sql", format!("{stops} nobody writes `price`")),
+    ] {
+        let found = problems("wrong-fix", &[(PROOF, &proved_by(with, without))]);
+        assert!(found.contains(&error), "{with}: {found}");
+    }
+}
+
+#[test]
+fn a_mistake_in_a_fix_is_named() {
+    let sql = proved_by("fenced.sql", "price.sql");
+    let other_statement = FENCED.replace('<', "<=");
+    for (changes, error) in [
+        (vec![(PROOF, "proof = 'fenced.sql'")], "don't check the same promise"),
+        (
+            vec![(PROOF, "proof = 'other.sql'\nwithout = 'price.sql'")],
+            "don't check the same promise",
+        ),
+        (vec![(PROOF, "proof = 'twice.sql'\nwithout = 'price.sql'")], "(just-renewed/fix/proof)"),
+        (vec![(PROOF, &sql), (SAVE, &other_statement)], "fenced.sql doesn't run it"),
+        (vec![(SAVE, FENCED)], "warning: readers will copy this statement"),
+        (vec![(SAVE, "save(price)   # a plain UPDATE")], "this is the claim's own listing"),
+        (vec![("figure = \"fenced\"", "figure = 'renewed'")], "this figure breaks the promise"),
+        (vec![("figure = \"fenced\"", "figure = 'lucky'")], "this figure breaks the promise"),
+        (vec![("figure = \"fenced\"", "figure = 'other'")], "there is no figure `01-first/other`"),
+        (vec![("limit =", "link = 'nowhere/'\nlimit =")], "leads nowhere"),
+        (vec![("promise =", "# promise =")], "promise"),
+    ] {
+        let found = problems("fix-mistake", &changes);
+        assert!(found.contains(error), "{error}: {found}");
+    }
+}
+
+#[test]
+fn a_right_claim_has_no_fix() {
+    let folder = lessons("right-fix", &[]);
+    let file = folder.join("lessons/01-first/lesson.toml");
+    let text = fs::read_to_string(&file).expect("it's there");
+    put(&file, text.replace("\"no\"", "\"yes\"").replace("proof = \"renewed.tl\"", PROOF));
+    assert!(told(&folder).contains("the colleague is right, so there's nothing to fix"));
+}
+
+fn fix_on_page(folder: &Path) -> (Value, Value) {
+    let data: Value =
+        serde_json::from_str(&built(folder)["en/01-first/quiz-check.json"]).expect("JSON");
+    (data["quiz"]["items"][0]["claim"]["fix"].clone(), data["figures"].clone())
+}
+
+#[test]
+fn the_page_gets_the_changed_lines_both_pictures_and_no_dead_link() {
+    let (fix, figures) =
+        fix_on_page(&lessons("fix-page", &[("limit =", "link = 'field/'\nlimit =")]));
+    let patch = " if lock.renew():  # only if still ours\n-    save(price)   # a plain UPDATE\n+    save(price, lock.token)  # fenced\n";
+    assert_eq!(fix["patch"], patch);
+    assert!(fix["link"].is_null());
+    assert_eq!(figures["01-first/renewed"]["fails"], true);
+    assert_eq!(figures["01-first/fenced"]["fails"], false);
+}
