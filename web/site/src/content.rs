@@ -34,7 +34,7 @@ pub mod pseudocode;
 pub mod questions;
 pub mod reading_time;
 pub mod recipe;
-pub mod replaced;
+mod replaced;
 pub mod shelf;
 pub mod spot;
 pub mod sql;

@@ -1,6 +1,6 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::{choice::Choice, fix::Fix, texts::Texts};
+use super::{choice::Choice, fix::Fix, proof::Proof, texts::Texts};
 use crate::text::{Colours, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ pub struct Claim<Text = Words> {
     pub figure: Option<String>,
     /// What makes up for a wrong claim, if its author has written that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub fix: Option<Fix<Text>>,
+    pub fix: Option<Box<Fix<Text>>>,
     /// What decides whether the colleague is right. Only the build has it.
     #[serde(skip)]
     pub proof: Proof,
@@ -38,23 +38,6 @@ pub struct ClaimOption<Text = Words> {
     pub agrees: bool,
     /// Whether the author has marked it.
     pub is_right: bool,
-}
-
-/// A text that the build tries in every order.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Proof {
-    /// The file, as the author named it.
-    pub file: String,
-    /// A timeline, a program or an SQL script.
-    pub text: String,
-    /// Whether it's an SQL script.
-    pub is_sql: bool,
-    /// The harm that the claim denies. Without one, the text's goals or the script's verdict decide.
-    pub property: Option<String>,
-    /// Whether no pause outlasts a lease.
-    pub short_pauses: bool,
-    /// One of these may happen, once.
-    pub faults: Vec<String>,
 }
 
 impl<Text> Claim<Text> {
@@ -103,7 +86,7 @@ impl Claim {
             colours: self.colours.clone(),
             is_pseudocode: self.is_pseudocode,
             figure: self.figure.clone(),
-            fix: self.fix.as_ref().map(|fix| fix.in_lang(lang)),
+            fix: self.fix.as_ref().map(|fix| Box::new(fix.in_lang(lang))),
             proof: self.proof.clone(),
             options: options.collect(),
         }

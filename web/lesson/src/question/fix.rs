@@ -1,6 +1,6 @@
 //! The fix of a wrong claim: a second claim about the changed code, which holds.
 
-use super::{claim::Proof, texts::Texts};
+use super::{proof::Proof, texts::Texts};
 use crate::text::Words;
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};

@@ -12,6 +12,7 @@ mod goal;
 pub mod interview;
 mod json;
 mod order;
+mod proof;
 mod quiz;
 mod texts;
 
@@ -21,8 +22,9 @@ pub use change::{
 pub use check::{Problem, ProblemCode, check};
 pub use choice::Choice;
 pub use choose::{Choose, ChooseKind, ChooseOption, Key};
-pub use claim::{Claim, ClaimOption, Proof};
+pub use claim::{Claim, ClaimOption};
 pub use fix::{Fix, FixEvidence};
 pub use goal::Goal;
 pub use order::{Order, Step};
+pub use proof::Proof;
 pub use quiz::{Answer, Kind, Question, Quiz};

@@ -10,7 +10,8 @@ use crate::{
         layout,
         prose::{Directive, Heading, Prose},
         questions::{self, PredictFile, QuizFile},
-        replaced, spot,
+        replaced::Successors,
+        spot,
         sql::{self, SqlFile, Statement},
     },
     problem::Problem,
@@ -60,8 +61,8 @@ pub struct Lesson {
     pub covers_until: BTreeMap<String, String>,
     /// Its quizzes, by name.
     pub quizzes: BTreeMap<String, Quiz>,
-    /// For each question that has been replaced, the id of the one in its place.
-    pub successors: BTreeMap<String, String>,
+    /// Which of its questions have replaced which.
+    pub successors: Successors,
     /// The ids of levels that it no longer shows, for attempts that began with them.
     pub former_levels: Vec<String>,
     /// Those of them whose star is still the lesson's star.
@@ -415,7 +416,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
             return Err(twice(&path, &item.id));
         }
     }
-    let successors = file.quiz.iter().flat_map(QuizFile::successors).collect();
+    let successors = Successors(file.quiz.iter().flat_map(QuizFile::successors).collect());
     let mut quizzes = BTreeMap::new();
     for quiz in file.quiz {
         let quiz = questions::quiz(&folder, quiz)?;
@@ -425,6 +426,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
             return Err(twice(&path, &quiz.id));
         }
     }
+    successors.connect(&mut quizzes, &path)?;
     let points = file.interview.iter().flat_map(|interview| &interview.points);
     for (place, point) in points.clone().enumerate() {
         is_name(&path, &point.id)?;
@@ -456,7 +458,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         prose[lang as usize].name_sections(&file.former_sections);
     }
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
-    let mut lesson = Lesson {
+    Ok(Lesson {
         id,
         file: path,
         title,
@@ -484,9 +486,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         sources,
         attachments,
         prose,
-    };
-    replaced::connect(&mut lesson)?;
-    Ok(lesson)
+    })
 }
 
 fn read_prose(

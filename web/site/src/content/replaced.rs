@@ -1,50 +1,62 @@
 //! Questions that others have replaced: `replaced_by` in `lesson.toml`. Readers who have answered one keep it.
 
-use crate::{
-    content::{lesson::Lesson, spot},
-    problem::Problem,
-};
+use crate::{content::spot, problem::Problem};
 use fencelab_lesson::{
     bilingual,
-    question::{Claim, Kind},
+    question::{Claim, Kind, Quiz},
 };
+use std::{collections::BTreeMap, path::Path};
 
-/// The ids of the questions that this one stands for: its own, and then back to the oldest.
-pub fn lineage<'a>(lesson: &'a Lesson, id: &'a str) -> Vec<&'a str> {
-    let mut ids = vec![id];
-    while let Some((earlier, _)) = lesson.successors.iter().find(|(earlier, later)| {
-        ids.last() == Some(&later.as_str()) && !ids.contains(&earlier.as_str())
-    }) {
-        ids.push(earlier);
-    }
-    ids
-}
+/// For each question of a lesson that has been replaced, the id of the one in its place.
+pub struct Successors(pub BTreeMap<String, String>);
 
-/// Checks each `replaced_by`. A replaced claim gets its successor's fix, if both have the same listing.
-pub fn connect(lesson: &mut Lesson) -> Result<(), Problem> {
-    for (earlier, later) in lesson.successors.clone() {
-        let is_shared = lesson.successors.values().filter(|id| **id == later).count() > 1;
-        let successor = lesson.items().find(|item| item.id == later && item.id != earlier);
-        let Some(successor) = successor.filter(|_| !is_shared) else {
-            let problem = Problem::new(bilingual!(
-                zh: "replaced_by要写本课另一道题的id，而且一道题只能接替一道",
-                en: "`replaced_by` has to be the id of another question of this lesson, which replaces no other",
-            ));
-            return Err(problem.at(spot::of(&lesson.file, &format!("{earlier}/replaced_by"))));
-        };
-
-        let Kind::Claim(Claim { code, colours, fix, .. }) = successor.kind.clone() else {
-            continue;
-        };
-        let replaced = lesson.items_mut().find(|item| item.id == earlier);
-        if let Some(Kind::Claim(claim)) = replaced.map(|item| &mut item.kind)
-            && claim.fix.is_none()
-            && claim.code == code
-            && !claim.is_true()
+impl Successors {
+    /// The ids of the questions that this one stands for: its own, and then back to the oldest.
+    pub fn lineage<'a>(&'a self, id: &'a str) -> Vec<&'a str> {
+        let mut ids = vec![id];
+        let mut later = id;
+        while let Some((earlier, _)) = self.0.iter().find(|(_, successor)| *successor == later)
+            && !ids.contains(&earlier.as_str())
         {
-            claim.fix = fix;
-            claim.colours = colours;
+            ids.push(earlier);
+            later = earlier;
         }
+        ids
     }
-    Ok(())
+
+    /// Checks each `replaced_by` in this `lesson.toml`. A replaced claim gets its successor's fix, if both have the same
+    /// listing.
+    pub fn connect(
+        &self,
+        quizzes: &mut BTreeMap<String, Quiz>,
+        file: &Path,
+    ) -> Result<(), Problem> {
+        for (earlier, later) in &self.0 {
+            let is_shared = self.0.values().filter(|id| *id == later).count() > 1;
+            let mut items = quizzes.values().flat_map(|quiz| &quiz.items);
+            let successor = items.find(|item| item.id == *later && item.id != *earlier);
+            let Some(successor) = successor.filter(|_| !is_shared) else {
+                let problem = Problem::new(bilingual!(
+                    zh: "replaced_by要写本课另一道题的id，而且一道题只能接替一道",
+                    en: "`replaced_by` has to be the id of another question of this lesson, which replaces no other",
+                ));
+                return Err(problem.at(spot::of(file, &format!("{earlier}/replaced_by"))));
+            };
+
+            let Kind::Claim(Claim { code, colours, fix, .. }) = successor.kind.clone() else {
+                continue;
+            };
+            let mut items = quizzes.values_mut().flat_map(|quiz| &mut quiz.items);
+            if let Some(Kind::Claim(claim)) =
+                items.find(|item| item.id == *earlier).map(|item| &mut item.kind)
+                && claim.fix.is_none()
+                && claim.code == code
+                && !claim.is_true()
+            {
+                claim.fix = fix;
+                claim.colours = colours;
+            }
+        }
+        Ok(())
+    }
 }

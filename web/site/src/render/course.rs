@@ -6,7 +6,7 @@ use crate::content::{
     book::{Author, Book},
     lesson::Lesson,
     level::{self, Filed},
-    replaced, takeaway,
+    takeaway,
 };
 use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
@@ -50,7 +50,7 @@ pub fn test_label(test: &Lesson, lang: Lang) -> String {
 
 /// The ids of a lesson's questions. After a slash come those that a question has replaced, whose answers count for it.
 pub fn item_ids(lesson: &Lesson) -> String {
-    let ids = lesson.asked().map(|item| replaced::lineage(lesson, &item.id).join("/"));
+    let ids = lesson.asked().map(|item| lesson.successors.lineage(&item.id).join("/"));
     ids.collect::<Vec<_>>().join(" ")
 }
 

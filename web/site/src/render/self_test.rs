@@ -1,7 +1,7 @@
 //! What the page of a self-test has besides a lesson's parts: its key for paper, and the way on from its result.
 
 use crate::{
-    content::{book::Book, lesson::Lesson, replaced},
+    content::{book::Book, lesson::Lesson},
     render::{code, package::Attempts},
 };
 use fencelab::{pick, wording::Lang};
@@ -23,7 +23,7 @@ pub fn data(test: &Lesson, book: &Book, lang: Lang) -> SelfTestData {
 }
 
 fn form(test: &Lesson) -> TestForm {
-    let oldest = |item: &Question| replaced::lineage(test, &item.id).pop().map(str::to_owned);
+    let oldest = |item: &Question| test.successors.lineage(&item.id).pop().map(str::to_owned);
     let key = |item: &Question| Some((item.id.clone(), item.right_choice()?.id.clone()));
     TestForm {
         id: test.id.clone(),

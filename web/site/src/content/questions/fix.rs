@@ -68,7 +68,7 @@ impl FixFile {
         }
 
         let patch = |lang| whole_diff(claim.code.in_lang(lang), self.code.in_lang(lang));
-        claim.fix = Some(Fix {
+        claim.fix = Some(Box::new(Fix {
             patch: Words::of(patch),
             is_pseudocode: !(evidence.with.is_sql && has_run),
             promise: self.promise,
@@ -76,7 +76,7 @@ impl FixFile {
             link: self.link,
             figure: self.figure,
             evidence,
-        });
+        }));
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 //! A lesson's quiz, a self-test's result and the review all show it.
 
 use super::{claim, feedback, options, picture::Picture, props::QuestionProps, words::Words};
-use crate::ui::spans::with_code;
+use crate::ui::{spans::with_code, translatable::translatable};
 use fencelab_lesson::question::{Answer, Claim, Fix, Kind};
 use yew::prelude::*;
 
@@ -67,7 +67,7 @@ pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html
         Remedy::Fix(claim, fix) => fixed(props, claim, fix, answer),
         Remedy::Colleague(claim, figure) => colleagues(props, claim, figure, answer),
     });
-    html! {
+    translatable(html! {
         <div class="fl-card">
             { remedy.map(|remedy| switch(props, remedy, fails, &shows_remedy)) }
             <div class="fl-card-side" hidden={*shows_remedy}>
@@ -80,7 +80,7 @@ pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html
             </div>
             <div class="fl-card-side" data-remedy="" hidden={!*shows_remedy}>{ remedy_side }</div>
         </div>
-    }
+    })
 }
 
 fn switch(
