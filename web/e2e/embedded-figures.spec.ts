@@ -13,7 +13,7 @@ const TELLING: Record<Lang, RegExp> = {
 
 // Labels that say how a request went. The rule's own name, "rejects older tokens", doesn't.
 const REFUSAL: Record<Lang, RegExp> = {
-  zh: /失败|没拿到锁|不做任务|拒绝(?!过时)/,
+  zh: /失败|没拿到锁|不做任务|拒绝(?!过时|更小)/,
   en: /fails|denied|skips job|rejected|is lost/,
 };
 

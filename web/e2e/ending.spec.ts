@@ -63,7 +63,7 @@ test("a belief is named only after an option that states it", async ({ page }) =
     await choose(await question(page, "/zh/embed/01-two-executors/leader-steps-down/", "leader-steps-down"), option);
     await page.goto("/zh/review/");
     const held = page.locator("[data-ideas=held] li");
-    await expect(held.getByRole("link")).toHaveAttribute("href", new RegExp(`/zh/01-two-executors/${section}$`));
+    await expect(held.locator("a")).toHaveAttribute("href", new RegExp(`/zh/01-two-executors/${section}$`));
     await expect(held.getByText("锁就不会丢").filter({ visible: true })).toHaveCount(count);
     await page.evaluate(() => localStorage.clear());
   }

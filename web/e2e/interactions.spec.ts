@@ -66,7 +66,7 @@ test("a first answer stays through a retry, a second tab and a later session", a
   await expectResponses(lms, { 1: UUID, 2: "dont-know" });
 
   await choose(await lms.launch(page), "uuid", "number");
-  await choose(frame, "timeout", "outlasts");
+  await choose(frame, "key", "outlasts");
   await expectScore(lms, "33");
   await expectResponses(lms, { 0: "correct", 1: UUID, 2: "dont-know" });
   expect(lms.report("ada", "result")).toEqual({ 0: "correct", 1: "wrong", 2: "wrong" });
@@ -102,7 +102,7 @@ for (const refusal of ["refuses", "throws", "has no count", "throws at the count
     const frame = await lms.launch(page);
     await choose(frame, "uuid", "number");
     await expectScore(lms, "17");
-    await choose(await lms.launch(page), "timeout", "outlasts");
+    await choose(await lms.launch(page), "key", "outlasts");
     await expectScore(lms, "33");
     await expect(frame.locator(".fl-note:visible")).toHaveCount(0);
     expect(lms.report("ada", "id")).toEqual({});

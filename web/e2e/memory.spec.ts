@@ -38,7 +38,7 @@ test("a missed level makes its topic due, and a named belief survives one", asyn
   await expect(page.locator("[data-ideas=held] li")).toHaveCount(2);
   const named = page.locator("[data-ideas=held] li:has([data-stated-by]:visible)");
   await expect(named).toHaveAttribute("data-belief", "renew-first");
-  await expect(named.getByRole("link")).toHaveAttribute("href", /\/en\/02-timeline\/#/);
+  await expect(named.locator("a")).toHaveAttribute("href", /\/en\/02-timeline\/#/);
 
   await page.getByRole("button", { name: "Practice now" }).click();
   await expect(page.locator("[data-item]")).toHaveCount(2);

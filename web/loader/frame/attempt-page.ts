@@ -22,6 +22,12 @@ interface Source {
   src: string;
 }
 
+interface SpareSource extends Source {
+  once: boolean;
+  // The id of the question that has its place on the page now.
+  successor?: string;
+}
+
 export interface QuizFile {
   lesson: string;
   quiz: { items: { id: string; choices: { id: string; text: string }[] }[] };
@@ -32,7 +38,7 @@ export interface QuizFile {
 
 // It lists what the lesson has but doesn't show. web/site/src/render/island.rs writes it.
 const spareList = (): HTMLElement | null => document.querySelector("[data-spare]");
-const spareSources = (): (Source & { once: boolean })[] => JSON.parse(spareList()?.dataset["spare"] ?? "[]");
+const spareSources = (): SpareSource[] => JSON.parse(spareList()?.dataset["spare"] ?? "[]");
 
 // The id of the lesson whose questions the page has, if it has any.
 export const pageLesson = (): string | undefined =>
@@ -104,13 +110,17 @@ export function showQuestions(asked: string[], tools: Tools): void {
   arranged = { asked: asked.join(), undo };
 }
 
-// Spare questions join the page's last quiz.
+// A spare question takes the place of its successor, or else joins the page's last quiz.
 function arrange(asked: string[], tools: Tools): void {
   const spare = spareSources().filter((source) => asked.includes(source.id));
   const spareItems = spare.filter((source) => !isLevel(source));
   const quizzes = scoredIslands().filter((island) => island.localName === "fencelab-quiz");
   const lastQuiz = quizzes.at(-1);
-  const addedTo = (island: Island): Source[] => (island === lastQuiz ? spareItems : []);
+  const hasSuccessor = (island: Island, { successor }: SpareSource): boolean =>
+    scoredIn(island).some((question) => idOf(question) === successor);
+  const quizFor = (source: SpareSource): Island | undefined =>
+    quizzes.find((quiz) => hasSuccessor(quiz, source)) ?? lastQuiz;
+  const addedTo = (island: Island): SpareSource[] => spareItems.filter((source) => quizFor(source) === island);
   keepOrder(asked, (island) => [...scoredIn(island).map(idOf), ...addedTo(island).map(({ id }) => id)], tools);
 
   const islands = scoredIslands();
@@ -128,7 +138,8 @@ function arrange(asked: string[], tools: Tools): void {
     const all = [...kept, ...added];
     if (all.length > 0) island.after(quizOf(all, asked, island));
     // Where a page has several quizzes, the text around each is about its own questions.
-    if (kept.length === 0 && (added.length === 0 || quizzes.length > 1)) island.before(addedLater(island, tools));
+    const fitsText = kept.length > 0 || added.some((source) => quizzes.length === 1 || hasSuccessor(island, source));
+    if (!fitsText) island.before(addedLater(island, tools));
     island.remove();
   }
   // New islands have no first picture, so they can't wait until the student scrolls to them.

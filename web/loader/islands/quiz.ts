@@ -55,7 +55,9 @@ function keepPlaceInResult(quiz: Island): void {
     if (location.hash === "#due") quiz.querySelector<HTMLElement>("[name=due]")?.click();
     const rows = [...quiz.querySelectorAll<HTMLElement>(".fl-beliefs > li")];
     const left = rows.find((row) => row.dataset["belief"] === history.state?.belief);
-    if (left) scrollTo(left);
+    if (!left) return;
+    left.querySelector("details")?.toggleAttribute("open", true);
+    scrollTo(left);
   });
 }
 

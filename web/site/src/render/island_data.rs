@@ -161,6 +161,9 @@ struct Spare {
     id: String,
     src: String,
     once: bool,
+    /// The question that has its place on the page now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    successor: Option<String>,
 }
 
 /// Lists the questions and levels that a lesson has but doesn't show. An attempt that began with an earlier version may
@@ -170,12 +173,25 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     for quiz in lesson.quizzes.values().filter(|quiz| !is_shown(quiz, lesson, lang)) {
         for question in &quiz.items {
             let src = DataFile::Quiz(quiz).name();
-            spare.push(Spare { id: question.id.clone(), src, once: question.has_one_try() });
+            let mut asked = lesson.asked().map(|asked| &asked.id);
+            let successor =
+                asked.find(|id| lesson.successors.lineage(id).contains(&question.id.as_str()));
+            spare.push(Spare {
+                id: question.id.clone(),
+                src,
+                once: question.has_one_try(),
+                successor: successor.cloned(),
+            });
         }
     }
     for filed in level::former_of(lesson, &book.levels, lang) {
         let src = DataFile::Level(filed).name();
-        spare.push(Spare { id: filed.question_id(), src, once: !filed.is_challenge() });
+        spare.push(Spare {
+            id: filed.question_id(),
+            src,
+            once: !filed.is_challenge(),
+            successor: None,
+        });
     }
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(json!(spare)) {} } }
 }

@@ -55,15 +55,17 @@ pub fn watch_label(fails: bool, words: &Words) -> &'static str {
     if fails { words.watch_it_fail } else { words.watch_it_run }
 }
 
-/// Both sides stay in the page, so that each keeps its slider's position.
+/// A side stays in the page once it has been shown, so that it keeps its slider's position.
 #[component]
 pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html {
     let shows_remedy = use_state_eq(|| false);
+    let has_shown_remedy = use_mut_ref(|| false);
+    *has_shown_remedy.borrow_mut() |= *shows_remedy;
     let picture = Picture::of(props, answer);
     let remedy = Remedy::of(props, picture.as_ref());
     let fails = picture.as_ref().is_some_and(|picture| picture.fails(props));
 
-    let remedy_side = remedy.map(|remedy| match remedy {
+    let remedy_side = remedy.filter(|_| *has_shown_remedy.borrow()).map(|remedy| match remedy {
         Remedy::Fix(claim, fix) => fixed(props, claim, fix, answer),
         Remedy::Colleague(claim, figure) => colleagues(props, claim, figure, answer),
     });
