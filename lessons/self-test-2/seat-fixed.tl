@@ -2,9 +2,7 @@ lock L  lease 30s
 store Seat  accepts absent
 
 0ms    A acquire
-10ms   A read
 40ms   A write "Ann" delay 100ms
 70ms   A release
 80ms   B acquire
-100ms  B read
 200ms  B write "Bob"

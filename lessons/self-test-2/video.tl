@@ -5,4 +5,5 @@ store S  accepts token = holder  keeps L
 1m   A pause 7m
 2m   A write "a.mp4"
 6m   B acquire
+6m   B work 4m
 10m  B write "b.mp4"

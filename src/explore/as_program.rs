@@ -1,16 +1,36 @@
-//! Writes a timeline as a program, for its author to complete.
+//! Writes a timeline as a program, for its author to complete, or to run its clients in turn.
 
 use super::{
     print::Printer,
     scenario::{Open, Scenario, Step, travel_of},
+    subject::Subject,
 };
 use crate::{
     ids::Value,
+    program::{self, Program},
     timeline::{
+        Parsed,
         ast::{Action, Guarded},
         spell_name,
     },
 };
+
+/// The program in a text or, for a timeline, what its clients do without its pauses and faults. `None` if the text has
+/// errors, or a program can't say that.
+///
+/// ```
+/// use fencelab::{explore::program_of, timeline::parse};
+///
+/// let late = "lock L\nstore S\nA acquire\nA pause 30s\nA write \"a\"\n15s B acquire\nB write \"b\"\n";
+/// let turns = program_of(&parse(late)).unwrap().in_turn();
+/// assert!(fencelab::run(&parse(&format!("{turns}expect S = \"b\"")).timeline).all_passed());
+/// ```
+#[must_use]
+pub fn program_of(parsed: &Parsed) -> Option<Program> {
+    let Subject { scenario, text, .. } = Subject::new(parsed)?;
+    let text = if scenario.is_program { text } else { as_program(&scenario) };
+    program::parse(&text).program().cloned()
+}
 
 pub(super) fn as_program(scenario: &Scenario) -> String {
     let is_kept = |line: &&str| line.split_whitespace().next() != Some("step");

@@ -24,6 +24,8 @@ pub struct InTurn {
     pub end: Vec<Table>,
     /// The places of the workers that get to the end.
     pub succeeded: Vec<usize>,
+    /// The places of the workers that change some row.
+    pub writers: Vec<usize>,
     /// Whether a query below `-- never` then finds a row.
     pub is_forbidden: bool,
 }
@@ -47,6 +49,7 @@ pub fn in_turn(database: &mut dyn Database, exercise: &Exercise) -> Option<InTur
         end: named(&runner, serial.result()),
         is_forbidden: runner.is_forbidden(serial.content).ok()?,
         succeeded: serial.succeeded,
+        writers: serial.writers,
     })
 }
 

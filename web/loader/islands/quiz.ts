@@ -6,6 +6,7 @@ import type { Island } from "./island";
 const MARGIN = 8;
 // About the height of a figure with its sentence. The figure itself is drawn only after the page has scrolled.
 const FIGURE_HEIGHT = 460;
+const ADDED_LINES_HEIGHT = 100;
 
 // A quiz's data, with the address of the site's pages in this language. A package may not know that.
 export function onThisPage(props: { selfTest?: object }, isGuest: boolean): object {
@@ -25,6 +26,9 @@ export function followQuizzes(isGuest: boolean, ready: Promise<unknown>): void {
     if (!(target instanceof Element)) return;
     const question = target.closest(":is(.fl-buttons, .fl-to-next) button")?.closest(".fl-question");
     if (question && !question.closest("[data-slides]")) afterButton(question);
+
+    const card = target.closest(".fl-card-switch > button")?.closest(".fl-card");
+    if (card) showSide(card);
 
     const link = target.closest(".fl-read-why a, .fl-result-buttons a");
     // The link may appear under the second click of a double click on "Check".
@@ -106,6 +110,13 @@ function showCard(opened: Element): void {
   if (!card) return;
   const hidden = opened.getBoundingClientRect().bottom + MARGIN - innerHeight;
   if (hidden > 0) scrollBy(0, Math.min(hidden, opened.getBoundingClientRect().top - MARGIN));
+}
+
+// A fix has more lines than the code, so its promise may come to lie below the screen.
+function showSide(card: Element): void {
+  const { top, bottom } = (card.closest("details") ?? card).getBoundingClientRect();
+  const hidden = bottom + ADDED_LINES_HEIGHT - innerHeight;
+  if (hidden > 0 && top > MARGIN) scrollBy(0, Math.min(hidden, top - MARGIN));
 }
 
 function showStart(question: Element): void {

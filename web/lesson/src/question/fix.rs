@@ -34,8 +34,8 @@ pub struct FixEvidence {
     pub without: Proof,
     /// The harm that the promise denies, if no goal says that. It also applies to the figure.
     pub property: Option<String>,
-    /// The SQL statements in the changed listings.
-    pub statements: Vec<String>,
+    /// For each language, the SQL statements in its changed listing.
+    pub statements: Vec<Vec<String>>,
 }
 
 impl Fix {

@@ -2,14 +2,21 @@
 //! lost. Its listing and its picture have to agree with that.
 
 use crate::{
-    check::{links::in_the_site, promise, proof::Trial, report::Report, turns::Turns},
+    check::{
+        links::in_the_site,
+        promise,
+        proof::Trial,
+        report::Report,
+        turns::{self, Cost},
+    },
     content::{
         book::Book,
+        connections::ScheduledScript,
         course,
         folder::Folder,
         lesson::Lesson,
         link::{self, Target},
-        pseudocode::has_statement,
+        pseudocode::{first_not_run, first_not_shown},
         spot,
     },
     problem::Problem,
@@ -20,7 +27,7 @@ use fencelab_lesson::{
     Words, bilingual,
     question::{Claim, Fix, FixEvidence, Kind, Proof},
 };
-use fencelab_sql::ScheduleEnd;
+use fencelab_sql::{Exercise, ScheduleEnd};
 use std::path::PathBuf;
 
 /// The book has to have the figures that it borrows.
@@ -79,7 +86,15 @@ impl CheckedFix<'_> {
         }
 
         let with = &self.fix.evidence.with;
-        if !self.holds_in(with, "proof", report)? {
+        let holds = self.holds_in(with, "proof", report);
+        let without = self.without();
+        // A fix that lets nobody finish isn't proved either, but the lost work says why.
+        if let (Err(_), Ok(without)) = (&holds, &without)
+            && let Some(Cost::Work(loss)) = turns::cost(with, without)
+        {
+            return Err(self.stops_work(&loss));
+        }
+        if !holds? {
             let file = self.path_of(with);
             let file = file.display();
             return Err(self.at("proof", bilingual!(
@@ -88,7 +103,7 @@ impl CheckedFix<'_> {
             )));
         }
 
-        let without = self.without()?;
+        let without = without?;
         // The text without the fix is meant to go wrong, so its warnings say nothing new.
         if self.holds_in(&without, "without", &mut Report::default())? {
             let file = &without.file;
@@ -110,7 +125,8 @@ impl CheckedFix<'_> {
         if with.is_sql == without.is_sql && promise::has_same_queries(&with.text, &without.text) {
             return Ok(without.clone());
         }
-        let (one, other) = (&with.file, &without.file);
+        let one = &with.file;
+        let other = &without.file;
         Err(self.at("without", bilingual!(
             zh: "{one}和{other}检查的不是同一件事：两个都要是SQL脚本，-- result和-- never也要相同。请在without里写改之前的脚本",
             en: "{one} and {other} don't check the same promise: both have to be SQL scripts, with the same `-- result` and `-- never`. Name the script without the fix in `without`",
@@ -118,17 +134,27 @@ impl CheckedFix<'_> {
     }
 
     fn turns(&self, with: &Proof, without: &Proof) -> Result<(), Problem> {
-        let Some((with, without)) = Turns::of(with).zip(Turns::of(without)) else {
-            return Err(self.at("proof", bilingual!(
+        let one = &with.file;
+        let other = &without.file;
+        match turns::cost(with, without) {
+            Some(Cost::Nothing) => Ok(()),
+            Some(Cost::Work(loss)) => Err(self.stops_work(&loss)),
+            Some(Cost::OtherStory(Words { zh, en })) => Err(self.at("proof", bilingual!(
+                zh: "{one}和{other}只能差在改法上，可是{zh}",
+                en: "{one} may differ from {other} only in the fix, but {en}",
+            ))),
+            None => Err(self.at("proof", bilingual!(
                 zh: "没法让这个proof里的worker轮流执行：请改写成程序（worker A, B:）",
                 en: "the workers of this proof can't be run in turns: write it as a program (`worker A, B:`)",
-            )));
-        };
-        let Some(Words { zh, en }) = with.loss(&without) else { return Ok(()) };
-        Err(self.at("proof", bilingual!(
+            ))),
+        }
+    }
+
+    fn stops_work(&self, Words { zh, en }: &Words) -> Problem {
+        self.at("proof", bilingual!(
             zh: "这个改法把该做的事也拦住了：即使轮流执行，{zh}",
             en: "this fix also stops work that should be done: even when the workers take turns, {en}",
-        )))
+        ))
     }
 
     fn patch(&self) -> Result<(), Problem> {
@@ -146,58 +172,92 @@ impl CheckedFix<'_> {
         ))
     }
 
+    /// Readers copy the listing's SQL.
     fn statements(&self) -> Result<(), Problem> {
-        let FixEvidence { with, statements, .. } = &self.fix.evidence;
-        let has_run = |statement: &&String| with.is_sql && has_statement(&with.text, statement);
-        let Some(statement) = statements.iter().find(|statement| !has_run(statement)) else {
-            return Ok(());
-        };
+        let FixEvidence { with, without, statements, .. } = &self.fix.evidence;
         let file = &with.file;
-        let problem = self.at(
-            "code",
-            bilingual!(
-                zh: "读者会照抄这条语句，可{file}没有执行它：{statement}",
-                en: "readers will copy this statement, but {file} doesn't run it: {statement}",
-            ),
-        );
-        // An author may explain a timeline's fix in SQL, which is then marked as pseudocode.
-        Err(problem.warning_if(!with.is_sql))
+        let script = if with.is_sql { with.text.as_str() } else { "" };
+        for shown in statements.iter().filter(|shown| !shown.is_empty()) {
+            if let Some(statement) = first_not_run(shown, script) {
+                let problem = self.at("code", bilingual!(
+                    zh: "读者会照抄这条语句，可{file}没有执行它，或者顺序不同：{statement}",
+                    en: "readers will copy this statement, but {file} doesn't run it, or in another order: {statement}",
+                ));
+                // An author may explain a timeline's fix in SQL, which is then marked as pseudocode.
+                return Err(problem.warning_if(!with.is_sql));
+            }
+            let exercise = Exercise::parse(script).ok();
+            if let Some(statement) =
+                exercise.and_then(|with| first_not_shown(shown, &with, &without.text))
+            {
+                return Err(self.at("code", bilingual!(
+                    zh: "{file}的改法里还有这条语句，代码里却没有：{statement}",
+                    en: "the fix in {file} also has this statement, but the listing doesn't: {statement}",
+                )));
+            }
+        }
+        Ok(())
     }
 
     /// The promise is the picture's headline, wherever the reader drags its slider.
     fn picture(&self) -> Result<(), Problem> {
         // `beliefs::check` reports a figure that doesn't exist.
         let Some((page, name)) = self.book.figure(&self.fix.figure) else { return Ok(()) };
-        let broken = match page.connections.get(name) {
-            Some(figure) => {
-                let script = &figure.scripts[0];
-                let mut ends = script.states.iter().filter_map(|state| state.end.as_ref());
-                ends.any(|end| *end != ScheduleEnd::Right).then(|| script.text.clone())
-            }
-            None => self.broken_timeline(page, name),
+        let fault = match page.connections.get(name) {
+            Some(figure) => self.fault_of_script(&figure.scripts[0]),
+            None => self.fault_of_timeline(page, name),
         };
-        let Some(text) = broken else { return Ok(()) };
-        Err(self.at("figure", bilingual!(
-            zh: "这张图会违反promise：请写改过以后的那张图。读者可以看到：\n{text}",
-            en: "this figure breaks the promise: name the one with the fix. A reader can get here:\n{text}",
-        )))
+        fault.map_or(Ok(()), |message| Err(self.at("figure", message)))
     }
 
-    fn broken_timeline(&self, page: &Lesson, name: &str) -> Option<String> {
+    fn fault_of_script(&self, script: &ScheduledScript) -> Option<Words> {
+        let with = &self.fix.evidence.with;
+        let file = script.file.display();
+        if with.is_sql && !promise::has_same_queries(&with.text, &script.text) {
+            return Some(bilingual!(
+                zh: "这张图检查的不是promise：{file}的-- result和-- never要和proof的相同",
+                en: "this figure doesn't check the promise: {file} needs the proof's `-- result` and `-- never`",
+            ));
+        }
+        let mut ends = script.states.iter().filter_map(|state| state.end.as_ref());
+        ends.any(|end| *end != ScheduleEnd::Right).then(|| bilingual!(
+            zh: "这张图会违反promise：请写改过以后的那张图。可以用fencelab explore {file}查看",
+            en: "this figure breaks the promise: name the one with the fix. See `fencelab explore {file}`",
+        ))
+    }
+
+    fn fault_of_timeline(&self, page: &Lesson, name: &str) -> Option<Words> {
         let FixEvidence { with, property, .. } = &self.fix.evidence;
         let has_goals = !with.is_sql && !promise::goal_lines(&with.text).is_empty();
-        let breaks = |text: &str, _: &Run| {
-            let judged =
-                if has_goals { promise::with_goals_of(&with.text, text) } else { text.to_owned() };
-            let is_readable = parse(&judged).is_readable();
-            (!is_readable || promise::is_broken(&judged, property.as_deref())).then_some(judged)
+        let judged = |text: &str| {
+            if has_goals { promise::with_goals_of(&with.text, text) } else { text.to_owned() }
         };
+        let written = &page.timelines[name];
+        if !parse(&judged(written)).is_readable() {
+            return Some(bilingual!(
+                zh: "proof的目标也要用在这张图上：两边的存储和行要同名",
+                en: "the proof's goals also apply to this figure: give their stores and rows the same names",
+            ));
+        }
 
         // A setup that fails is reported when the figure's page is made.
-        let text = &page.timelines[name];
-        let setup = page.setup(name, text, self.book.langs[0]).ok()?;
+        let setup = page.setup(name, written, self.book.langs[0]).ok()?;
         let only_slider = Setup { accepts: Some(Vec::new()), fix: None, ..setup };
-        sweep(text, only_slider, breaks).map(|(judged, _)| judged)
+        let breaks = |text: &str, _: &Run| {
+            promise::is_broken(&judged(text), property.as_deref()).then_some(())
+        };
+        let ((), text) = sweep(written, only_slider, breaks)?;
+        Some(if text == *written {
+            bilingual!(
+                zh: "这张图会违反promise：请写改过以后的那张图",
+                en: "this figure breaks the promise: name the one with the fix",
+            )
+        } else {
+            bilingual!(
+                zh: "拖动滑块以后，这张图会违反promise：改图，或者写drag nothing去掉滑块。读者可以把图改成这样：\n{text}",
+                en: "this figure breaks the promise once its slider is dragged: change it, or write `drag nothing`. A reader can get here:\n{text}",
+            )
+        })
     }
 
     fn link(&self) -> Result<(), Problem> {

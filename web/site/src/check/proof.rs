@@ -136,8 +136,8 @@ impl Trial<'_> {
         let other_harm = harms.find(|harm| Some(*harm) != self.conceded);
         if let Some(harm) = other_harm.filter(|_| answer == Answer::Safe) {
             let message = bilingual!(
-                zh: "这个property不会被违反，可proof会出别的问题（{harm}）：同事否认的是哪一个？",
-                en: "this property always holds, but the proof goes wrong in another way (`{harm}`): which of them does the colleague deny?",
+                zh: "这个property不会被违反，可proof会出别的问题（{harm}）：要排除的是哪一个？",
+                en: "this property always holds, but the proof goes wrong in another way (`{harm}`): which of them is meant to be ruled out?",
             );
             report.warning((self.place)("property"), message);
         }

@@ -1,144 +1,241 @@
 //! Checks that a fix doesn't keep its promise by leaving work undone: in turns, every job and write has to take effect.
+//!
+//! A worker that breaks the promise even in turns, as by repeating a job, is meant to be stopped. So it's left out.
 
 use crate::check::promise;
 use fencelab::{
-    explore,
-    ids::{RowId, StoreId},
-    program::Document,
+    Run, explore,
+    ids::{Cast, RowId, StoreId},
+    program::{Document, Program},
     sim::{EventKind, Moment},
-    store::Reason,
     timeline::parse,
 };
 use fencelab_lesson::{Words, bilingual, question::Proof};
 use fencelab_sql::{Exercise, Sqlite, Table};
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
-/// What comes of a proof when its workers run one after the other.
+/// What the fix costs.
+pub enum Cost {
+    Nothing,
+    /// What doesn't take effect with the fix.
+    Work(Words),
+    /// How the two proofs differ in more than the fix.
+    OtherStory(Words),
+}
+
+/// Runs both proofs in turns. `None` if one can't be run like that.
+pub fn cost(with: &Proof, without: &Proof) -> Option<Cost> {
+    let fixed = Workers::of(with)?;
+    let unfixed = Workers::of(without)?;
+    let names = unfixed.names();
+    if let Some(name) = names.iter().find(|name| !fixed.names().contains(name)) {
+        return Some(Cost::OtherStory(
+            bilingual!(zh: "少了worker {name}", en: "worker {name} is missing"),
+        ));
+    }
+
+    let rightful = groups(&names)
+        .into_iter()
+        .find_map(|group| Some((unfixed.run(&group).filter(|turns| turns.keeps_promise)?, group)));
+    let (before, group) = match rightful {
+        Some(found) => found,
+        None => (unfixed.run(&names)?, names),
+    };
+    let after = fixed.run(&group)?;
+    let other_start = after.other_start(&before).map(Cost::OtherStory);
+    Some(other_start.or_else(|| after.loss(&before).map(Cost::Work)).unwrap_or(Cost::Nothing))
+}
+
+/// Each choice of some workers: the largest first, and among those, the one with the earliest workers.
+fn groups(names: &[String]) -> Vec<Vec<String>> {
+    let mut groups = vec![Vec::new()];
+    for name in names.iter().rev() {
+        let with_name = groups.iter().map(|rest| [std::slice::from_ref(name), rest].concat());
+        groups = with_name.chain(groups.iter().cloned()).collect();
+    }
+    groups.retain(|group| !group.is_empty());
+    groups.sort_by_key(|group| Reverse(group.len()));
+    groups
+}
+
+/// The workers of a proof.
+enum Workers<'a> {
+    Script(Box<Exercise>),
+    /// With the harm that the promise denies.
+    Program(Box<Program>, Option<&'a str>),
+}
+
+impl<'a> Workers<'a> {
+    fn of(proof: &'a Proof) -> Option<Self> {
+        if proof.is_sql {
+            return Some(Self::Script(Box::new(Exercise::parse(&proof.text).ok()?)));
+        }
+        let program = explore::program_of(&Document::parse(&proof.text).parsed)?;
+        Some(Self::Program(Box::new(program), proof.property.as_deref()))
+    }
+
+    fn names(&self) -> Vec<String> {
+        match self {
+            Self::Script(script) => {
+                script.workers.iter().map(|worker| worker.name.clone()).collect()
+            }
+            Self::Program(program, _) => {
+                program.workers.iter().map(|worker| worker.name.clone()).collect()
+            }
+        }
+    }
+
+    /// Runs only these, one after the other.
+    fn run(&self, names: &[String]) -> Option<Turns> {
+        match self {
+            Self::Script(script) => {
+                let mut script = script.clone();
+                script.workers.retain(|worker| names.contains(&worker.name));
+                Turns::of_script(&script)
+            }
+            Self::Program(program, property) => {
+                let mut program = program.clone();
+                program.workers.retain(|worker| names.contains(&worker.name));
+                Some(Turns::of_timeline(&program.in_turn(), *property))
+            }
+        }
+    }
+}
+
+/// What comes of workers that run one after the other.
 #[derive(Default)]
-pub struct Turns {
-    /// If not, the harm needs no bad timing: a later worker repeats a job, or takes what's gone.
+struct Turns {
     keeps_promise: bool,
-    first_worker: String,
-    /// The workers with a rejected write that repeats no other.
+    /// The workers that change a value.
+    writers: BTreeSet<String>,
+    /// The workers with a rejected write. The retry of a write that has got in doesn't count.
     rejected: BTreeSet<String>,
-    /// The value of each row or column at the end, by its name.
-    values: BTreeMap<String, String>,
-    /// The names of those that have been written.
-    written: BTreeSet<String>,
+    /// The value of each row or column at the start, by its name.
+    start: BTreeMap<String, String>,
+    /// The same at the end.
+    end: BTreeMap<String, String>,
     /// How often each job is finished, by its name.
     jobs: BTreeMap<String, usize>,
 }
 
 impl Turns {
-    /// `None` if the proof can't be run like that.
-    pub fn of(proof: &Proof) -> Option<Self> {
-        if proof.is_sql { Self::of_script(&proof.text) } else { Self::of_story(proof) }
-    }
-
-    fn of_script(text: &str) -> Option<Self> {
-        let exercise = Exercise::parse(text).ok()?;
-        let run = fencelab_sql::in_turn(&mut Sqlite::new().ok()?, &exercise)?;
-        let mut turns = Self {
+    fn of_script(script: &Exercise) -> Option<Self> {
+        let run = fencelab_sql::in_turn(&mut Sqlite::new().ok()?, script)?;
+        let name = |place: usize| script.workers[place].name.clone();
+        let rejected = (0..script.workers.len()).filter(|place| !run.succeeded.contains(place));
+        Some(Self {
             keeps_promise: !run.is_forbidden,
-            first_worker: exercise.workers.first()?.name.clone(),
-            values: columns(&run.end),
-            ..Self::default()
-        };
-
-        let start = columns(&run.start);
-        let changed = turns.values.iter().filter(|(name, end)| start.get(*name) != Some(end));
-        turns.written = changed.map(|(name, _)| name.clone()).collect();
-        for (place, worker) in exercise.workers.iter().enumerate() {
-            let is_repeat =
-                exercise.workers[..place].iter().any(|earlier| earlier.values == worker.values);
-            if !run.succeeded.contains(&place) && !is_repeat {
-                turns.rejected.insert(worker.name.clone());
-            }
-        }
-        Some(turns)
+            writers: run.writers.iter().copied().map(name).collect(),
+            rejected: rejected.map(name).collect(),
+            start: columns(&run.start),
+            end: columns(&run.end),
+            jobs: BTreeMap::new(),
+        })
     }
 
-    fn of_story(proof: &Proof) -> Option<Self> {
-        let text = explore::in_turn(&Document::parse(&proof.text).parsed)?;
-        let timeline = parse(&text).timeline;
+    fn of_timeline(text: &str, property: Option<&str>) -> Self {
+        let timeline = parse(text).timeline;
         let cast = &timeline.cast;
         let run = fencelab::run(&timeline);
         let mut turns = Self {
-            keeps_promise: !promise::is_broken(&text, proof.property.as_deref()),
-            first_worker: cast.clients.first()?.clone(),
+            keeps_promise: !promise::is_broken(text, property),
+            jobs: finished_jobs(&run, cast),
             ..Self::default()
         };
 
-        let name = |store: StoreId, row: RowId| {
-            format!("{} {}", cast.store(store), cast.row(row)).trim_end().to_owned()
-        };
+        let mut moment = Moment::default();
+        let mut start = None;
         let mut applied = BTreeSet::new();
         for event in &run.events {
+            let before = rows(&moment, cast);
+            moment.apply(event);
+            let Some(client) = event.kind.client() else { continue };
+            let worker = cast.client(client).raw().to_owned();
+            start.get_or_insert_with(|| before.clone());
             match event.kind {
                 EventKind::WriteAccepted { request } => {
                     applied.insert(request.write);
-                    turns.written.insert(name(request.store, request.row));
+                    if rows(&moment, cast) != before {
+                        turns.writers.insert(worker);
+                    }
                 }
-                // A unique key and a lower bound are there to turn a later worker away.
-                EventKind::WriteRejected {
-                    reason: Reason::Exists | Reason::BelowMin { .. },
-                    ..
-                } => {}
                 EventKind::WriteRejected { request, .. } if !applied.contains(&request.write) => {
-                    turns.rejected.insert(cast.client(request.client).to_string());
+                    turns.rejected.insert(worker);
                 }
                 _ => {}
             }
         }
-
-        let end = Moment::after(&run.events);
-        let stores = (0..).map(StoreId).take(cast.stores.len());
-        let first_rows = stores.map(|store| (store, RowId(0), end.row(store, RowId(0))));
-        for (store, row, state) in first_rows.chain(end.rows()) {
-            let value = state.value.map(|value| cast.value(value)).unwrap_or_default();
-            turns.values.insert(name(store, row), value);
-        }
-        for job in run.jobs.iter().filter(|job| job.finished) {
-            let task = job.task.map(|task| format!("work task {}", cast.task(task)));
-            *turns.jobs.entry(task.unwrap_or_else(|| "work".to_owned())).or_default() += 1;
-        }
-        Some(turns)
+        Self { start: start.unwrap_or_default(), end: rows(&moment, cast), ..turns }
     }
 
-    /// What doesn't take effect here, although it does `without` the fix. A later worker's repeat needn't.
-    pub fn loss(&self, without: &Self) -> Option<Words> {
-        let mut rejected = self.rejected.difference(&without.rejected);
-        if let Some(worker) =
-            rejected.find(|worker| without.keeps_promise || **worker == self.first_worker)
-        {
-            return Some(
-                bilingual!(zh: "{worker}有写入被拒绝", en: "a write of {worker} is rejected"),
-            );
+    /// The fix may add a column or a store, or do without one.
+    fn other_start(&self, without: &Self) -> Option<Words> {
+        without.start.iter().find_map(|(name, wanted)| {
+            let value = self.start.get(name).filter(|value| *value != wanted)?;
+            Some(bilingual!(
+                zh: "{name}起初是“{value}”，而不是“{wanted}”",
+                en: "`{name}` starts as “{value}” instead of “{wanted}”",
+            ))
+        })
+    }
+
+    /// What doesn't take effect here, although it does `without` the fix.
+    fn loss(&self, without: &Self) -> Option<Words> {
+        for worker in without.writers.difference(&without.rejected) {
+            if self.rejected.contains(worker) {
+                return Some(
+                    bilingual!(zh: "{worker}有写入被拒绝", en: "a write of {worker} is rejected"),
+                );
+            }
+            if !self.writers.contains(worker) {
+                return Some(
+                    bilingual!(zh: "{worker}什么也没写进去", en: "{worker} changes nothing"),
+                );
+            }
+        }
+
+        let mut jobs = without.jobs.iter();
+        if let Some((job, _)) = jobs.find(|(job, count)| self.jobs.get(*job) < Some(count)) {
+            return Some(bilingual!(zh: "有任务（{job}）没有做", en: "a job (`{job}`) isn't done"));
         }
 
         // A fix that lets in a write which used to be rejected ends with other values.
-        let is_comparable = without.keeps_promise && without.rejected.is_subset(&self.rejected);
-        // The fix may do without a column or a store.
-        for name in without.written.iter().filter(|name| self.values.contains_key(*name)) {
-            if !self.written.contains(name) {
-                return Some(bilingual!(zh: "没有人写入{name}", en: "nobody writes `{name}`"));
-            }
-            let value = &self.values[name];
-            let wanted = without.values.get(name).unwrap_or(value);
-            if is_comparable && value != wanted {
-                return Some(bilingual!(
-                    zh: "{name}最后是{value}，而不是{wanted}",
-                    en: "`{name}` ends as {value} instead of {wanted}",
-                ));
-            }
+        if !without.keeps_promise || !without.rejected.is_subset(&self.rejected) {
+            return None;
         }
-
-        let (job, _) = without.jobs.iter().find(|(job, count)| {
-            let least = if without.keeps_promise { **count } else { 1 };
-            self.jobs.get(*job).is_none_or(|done| *done < least)
-        })?;
-        Some(bilingual!(zh: "有任务（{job}）没有做", en: "a job (`{job}`) isn't done"))
+        let mut written =
+            without.end.iter().filter(|(name, end)| without.start.get(*name) != Some(end));
+        written.find_map(|(name, wanted)| {
+            let value = self.end.get(name).filter(|value| *value != wanted)?;
+            Some(bilingual!(
+                zh: "{name}最后是“{value}”，而不是“{wanted}”",
+                en: "`{name}` ends as “{value}” instead of “{wanted}”",
+            ))
+        })
     }
+}
+
+/// The value of each row, by its name.
+fn rows(moment: &Moment, cast: &Cast) -> BTreeMap<String, String> {
+    let stores = (0..).map(StoreId).take(cast.stores.len());
+    let first_rows = stores.map(|store| (store, RowId(0), moment.row(store, RowId(0))));
+    let named = first_rows.chain(moment.rows()).map(|(store, row, state)| {
+        let name = format!("{} {}", cast.store(store), cast.row(row));
+        (name.trim_end().to_owned(), state.value.map(|value| cast.value(value)).unwrap_or_default())
+    });
+    named.collect()
+}
+
+fn finished_jobs(run: &Run, cast: &Cast) -> BTreeMap<String, usize> {
+    let mut counts = BTreeMap::new();
+    for job in run.jobs.iter().filter(|job| job.finished) {
+        let name = job.task.map(|task| format!("work task {}", cast.task(task)));
+        *counts.entry(name.unwrap_or_else(|| "work".to_owned())).or_default() += 1;
+    }
+    counts
 }
 
 /// The cells of each column, by its name.

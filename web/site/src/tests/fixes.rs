@@ -19,6 +19,10 @@ const MAIL: &str = "store Runs accepts absent\nstore S = 0\nworker A, B:\n  writ
 const PRICE: &str = "CREATE TABLE product (id int PRIMARY KEY, price int, fence int NOT NULL);\n\
     INSERT INTO product VALUES (7, 100, 0);\n-- worker A: price = 90\n-- worker B: price = 95\n\
     UPDATE product SET price = :price WHERE id = 7;\n-- result\nSELECT id, price FROM product;\n";
+/// B repeats A's request, but C is another customer.
+const ORDERS: &str = "CREATE TABLE orders (request int, item int);\n-- no lock\n\
+    -- worker A, B: request = 1\n-- worker C: request = 2\nINSERT INTO orders VALUES (:request, 7);\n\
+    -- never\nSELECT request FROM orders GROUP BY request HAVING count(*) > 1;\n";
 const FENCED: &str =
     "UPDATE product SET price = :price, fence = :token WHERE id = 7 AND fence < :token;";
 
@@ -43,7 +47,22 @@ fn proofs(timeline: &str) -> Vec<(&'static str, String)> {
             "mail-never.tl",
             format!("{}{goal}", MAIL.replace("if rejected: stop\n  write +1 to S", "read S")),
         ),
+        (
+            "mail-alone.tl",
+            format!("{}{goal}", MAIL.replace("A, B", "A").replace("  if rejected: stop\n", "")),
+        ),
+        (
+            "mail-ahead.tl",
+            format!(
+                "{}{goal}",
+                MAIL.replace("S = 0", "S = -1").replace("  if rejected: stop\n", "")
+            ),
+        ),
+        ("orders.sql", ORDERS.to_owned()),
+        ("by-request.sql", ORDERS.replace("request int", "request int UNIQUE")),
+        ("by-item.sql", ORDERS.replace("item int", "item int UNIQUE")),
         ("price.sql", PRICE.to_owned()),
+        ("raised-equal.sql", with_script(&format!("{raise}\n{}", FENCED.replace('<', "=")))),
         ("fenced.sql", with_script(FENCED)),
         ("raised.sql", with_script(&format!("{raise}\n{FENCED} -- 0 rows is fine"))),
         ("twice.sql", with_script(&format!("{FENCED}\n{FENCED}"))),
@@ -86,6 +105,7 @@ fn a_timeline_a_program_or_a_script_proves_a_fix() {
         ("leader-numbered.tl", "leader.tl"),
         ("mail-once.tl", "mail.tl"),
         ("fenced.sql", "price.sql"),
+        ("by-request.sql", "orders.sql"),
     ] {
         assert_eq!(problems("fix", &[(PROOF, &proved_by(with, without))]), "", "{with}");
     }
@@ -108,9 +128,13 @@ fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
         ("fenced.sql", "fenced.sql", format!("{needless}.sql keeps the promise without the fix")),
         ("leader-once.tl", "leader.tl", format!("{stops} a write of A is rejected")),
         ("raised.tl", "renewed.tl", format!("{stops} a write of B is rejected")),
-        ("silent.tl", "renewed.tl", format!("{stops} `S` ends as price 90 instead of price 95")),
-        ("mail-never.tl", "mail.tl", format!("{stops} nobody writes `S`")),
-        ("raised.sql", "price.sql", format!("{stops} nobody writes `price`")),
+        ("silent.tl", "renewed.tl", format!("{stops} B changes nothing")),
+        ("mail-never.tl", "mail.tl", format!("{stops} `S` ends as “0” instead of “1”")),
+        ("by-item.sql", "orders.sql", format!("{stops} a write of C is rejected")),
+        ("twice.sql", "price.sql", format!("{stops} a write of A is rejected")),
+        ("mail-alone.tl", "mail.tl", "only in the fix, but worker B is missing".to_owned()),
+        ("mail-ahead.tl", "mail.tl", "only in the fix, but `S` starts as “-1”".to_owned()),
+        ("raised.sql", "price.sql", format!("{stops} `price` ends as “100” instead of “95”")),
     ] {
         let found = problems("wrong-fix", &[(PROOF, &proved_by(with, without))]);
         assert!(found.contains(&error), "{with}: {found}");
@@ -120,6 +144,8 @@ fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
 #[test]
 fn a_mistake_in_a_fix_is_named() {
     let sql = proved_by("fenced.sql", "price.sql");
+    let raised = proved_by("raised-equal.sql", "price.sql");
+    let equal = FENCED.replace('<', "=");
     let other_statement = FENCED.replace('<', "<=");
     for (changes, error) in [
         (vec![(PROOF, "proof = 'fenced.sql'")], "don't check the same promise"),
@@ -127,12 +153,15 @@ fn a_mistake_in_a_fix_is_named() {
             vec![(PROOF, "proof = 'other.sql'\nwithout = 'price.sql'")],
             "don't check the same promise",
         ),
-        (vec![(PROOF, "proof = 'twice.sql'\nwithout = 'price.sql'")], "(just-renewed/fix/proof)"),
+        (
+            vec![(PROOF, &raised), (SAVE, &equal)],
+            "also has this statement, but the listing doesn't",
+        ),
         (vec![(PROOF, &sql), (SAVE, &other_statement)], "fenced.sql doesn't run it"),
         (vec![(SAVE, FENCED)], "warning: readers will copy this statement"),
         (vec![(SAVE, "save(price)   # a plain UPDATE")], "this is the claim's own listing"),
         (vec![("figure = \"fenced\"", "figure = 'renewed'")], "this figure breaks the promise"),
-        (vec![("figure = \"fenced\"", "figure = 'lucky'")], "this figure breaks the promise"),
+        (vec![("figure = \"fenced\"", "figure = 'lucky'")], "once its slider is dragged"),
         (vec![("figure = \"fenced\"", "figure = 'other'")], "there is no figure `01-first/other`"),
         (vec![("limit =", "link = 'nowhere/'\nlimit =")], "leads nowhere"),
         (vec![("promise =", "# promise =")], "promise"),

@@ -1,11 +1,7 @@
 //! `[quiz.items.fix]`: the fix of a wrong claim, as its author writes it.
 
 use crate::{
-    content::{
-        folder::Folder,
-        highlight,
-        pseudocode::{self, is_part_of},
-    },
+    content::{folder::Folder, highlight, pseudocode},
     problem::Problem,
 };
 use fencelab::{program::Document, wording::Lang};
@@ -54,7 +50,6 @@ impl FixFile {
     ) -> Result<(), Problem> {
         let evidence = self.evidence(&claim.proof, language, folder)?;
         let listings = Lang::ALL.map(|lang| self.code.in_lang(lang));
-        let has_run = listings.iter().all(|listing| is_part_of(listing, &evidence.with.text));
 
         // SQL within other code has the colours of SQL.
         let sql = listings.map(|listing| pseudocode::sql_lines(listing, language));
@@ -70,7 +65,8 @@ impl FixFile {
         let patch = |lang| whole_diff(claim.code.in_lang(lang), self.code.in_lang(lang));
         claim.fix = Some(Box::new(Fix {
             patch: Words::of(patch),
-            is_pseudocode: !(evidence.with.is_sql && has_run),
+            // The check makes sure that an SQL proof runs each statement.
+            is_pseudocode: !(evidence.with.is_sql && language == "sql"),
             promise: self.promise,
             limit: self.limit,
             link: self.link,
@@ -105,7 +101,7 @@ impl FixFile {
 
         let listings = Lang::ALL.map(|lang| self.code.in_lang(lang));
         let statements =
-            listings.iter().flat_map(|listing| pseudocode::statements_in(listing, language));
+            listings.iter().map(|listing| pseudocode::statements_in(listing, language));
         Ok(FixEvidence {
             with: with_terms(with),
             without: with_terms(without),

@@ -137,19 +137,19 @@ fn advice(props: &QuestionProps, answer: &Answer) -> Html {
     let stated = question.chosen(answer).and_then(|choice| props.belief_of(choice));
     let topic = props.quiz.host.belief(&question.misconception).filter(|_| !is_true);
     let sentence = stated.or(topic).map_or("", |belief| &belief.fix);
+    let label = if is_true { props.words().for_other_code } else { props.words().in_general };
     html! {
         <>
             if is_true { <p>{ props.words().nothing_to_fix }</p> }
-            { direction(sentence, props.words()) }
+            { direction(label, sentence) }
         </>
     }
 }
 
 /// A belief's own sentence on what to do.
-pub fn direction(sentence: &str, words: &Words) -> Option<Html> {
-    (!sentence.is_empty()).then(
-        || html! { <p class="fl-belief-fix"><b>{ words.in_general }</b>{ with_code(sentence) }</p> },
-    )
+pub fn direction(label: &str, sentence: &str) -> Option<Html> {
+    (!sentence.is_empty())
+        .then(|| html! { <p class="fl-belief-fix"><b>{ label }</b>{ with_code(sentence) }</p> })
 }
 
 fn fixed(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>, answer: &Answer) -> Html {

@@ -37,6 +37,7 @@ fencelab_lesson::texts! {
         colleagues_code = { zh: "同事的写法", en: "As written" },
         nothing_to_fix = { zh: "同事的做法不用改。", en: "Your colleague has nothing to fix." },
         in_general = { zh: "一般的做法：", en: "In general: " },
+        for_other_code = { zh: "别的代码要注意：", en: "For other code: " },
         you_chose = { zh: "你选的是", en: "You said " },
         limit = { zh: "局限：", en: "Its limit: " },
         tested_code = { zh: "查看测试过的代码", en: "Get the tested code" },

@@ -140,7 +140,7 @@ fn named_belief(
         <div class="fl-card">
             { feedback::paragraph(&belief.answer) }
             <div class="fl-alive">{ quiz.host.figure(figure, &format!("{}.belief", topic.id), "") }</div>
-            { card::direction(&belief.fix, words) }
+            { card::direction(words.in_general, &belief.fix) }
             { belief.section.as_ref().or(page).and_then(|section| feedback::read_why(quiz, section)) }
         </div>
     };
