@@ -64,7 +64,7 @@ test("a believer gets no feedback until the end, then watches the belief fail, a
   await page.getByRole("button", { name: "With the fix" }).tap();
   await expect(page.locator(".fl-beliefs .fl-added", { hasText: "INSERT" })).toBeVisible();
   await expect(page.locator(".fl-beliefs [data-remedy] .fl-result > [data-impact=fine]")).toContainText(
-    "whose INSERT gets in",
+    "never goes out twice",
   );
   await expect(page.locator(".fl-beliefs").getByRole("button")).toHaveText(["Watch it fail", "With the fix", "Edit"]);
   await page.getByRole("link", { name: "Read the first section" }).tap();
@@ -85,8 +85,8 @@ test("a believer gets no feedback until the end, then watches the belief fail, a
 test("the way back from a section leads to its belief", async ({ page }) => {
   await takeTest(page, "en", ["lasts-until-done", "lock-once", "redlock", "is-owner", "unlock", "uuid", "newest-only"]);
   const last = page.locator(".fl-beliefs > li").last();
-  await last.locator("summary").first().tap();
-  await last.getByRole("link").tap();
+  await watchItFail(page, "newest-only");
+  await last.getByRole("link").click();
   await page.waitForURL(/02-timeline/);
   await page.goBack();
   await expect(last).toBeInViewport();

@@ -37,16 +37,32 @@ pub fn cost(with: &Proof, without: &Proof) -> Option<Cost> {
         ));
     }
 
-    let rightful = groups(&names)
-        .into_iter()
-        .find_map(|group| Some((unfixed.run(&group).filter(|turns| turns.keeps_promise)?, group)));
-    let (before, group) = match rightful {
-        Some(found) => found,
-        None => (unfixed.run(&names)?, names),
-    };
-    let after = fixed.run(&group)?;
-    let other_start = after.other_start(&before).map(Cost::OtherStory);
-    Some(other_start.or_else(|| after.loss(&before).map(Cost::Work)).unwrap_or(Cost::Nothing))
+    let rightful = rightful_groups(&unfixed, &names);
+    let mut first_cost = None;
+    for group in if rightful.is_empty() { vec![names] } else { rightful } {
+        let before = unfixed.run(&group)?;
+        let after = fixed.run(&group)?;
+        let other_start = after.other_start(&before).map(Cost::OtherStory);
+        let Some(cost) = other_start.or_else(|| after.loss(&before).map(Cost::Work)) else {
+            return Some(Cost::Nothing);
+        };
+        first_cost.get_or_insert(cost);
+    }
+    first_cost
+}
+
+/// The largest groups of workers that keep the promise without the fix. The fix has to let one of them through.
+fn rightful_groups(unfixed: &Workers<'_>, names: &[String]) -> Vec<Vec<String>> {
+    let mut rightful: Vec<Vec<String>> = Vec::new();
+    for group in groups(names) {
+        if rightful.first().is_some_and(|largest| group.len() < largest.len()) {
+            break;
+        }
+        if unfixed.run(&group).is_some_and(|turns| turns.keeps_promise) {
+            rightful.push(group);
+        }
+    }
+    rightful
 }
 
 /// Each choice of some workers: the largest first, and among those, the one with the earliest workers.

@@ -19,6 +19,8 @@ const MAIL: &str = "store Runs accepts absent\nstore S = 0\nworker A, B:\n  writ
 const PRICE: &str = "CREATE TABLE product (id int PRIMARY KEY, price int, fence int NOT NULL);\n\
     INSERT INTO product VALUES (7, 100, 0);\n-- worker A: price = 90\n-- worker B: price = 95\n\
     UPDATE product SET price = :price WHERE id = 7;\n-- result\nSELECT id, price FROM product;\n";
+/// Without C, A and B keep this goal, although B repeats A's job.
+const BILLS: &str = "store S = 0 accepts any\nworker A, B:\n  write +1 key \"a\"\nworker C:\n  write +10 key \"c\"\nalways S <= 11\n";
 /// B repeats A's request, but C is another customer.
 const ORDERS: &str = "CREATE TABLE orders (request int, item int);\n-- no lock\n\
     -- worker A, B: request = 1\n-- worker C: request = 2\nINSERT INTO orders VALUES (:request, 7);\n\
@@ -58,6 +60,8 @@ fn proofs(timeline: &str) -> Vec<(&'static str, String)> {
                 MAIL.replace("S = 0", "S = -1").replace("  if rejected: stop\n", "")
             ),
         ),
+        ("bills.tl", BILLS.to_owned()),
+        ("bills-once.tl", BILLS.replace("any", "key once")),
         ("orders.sql", ORDERS.to_owned()),
         ("by-request.sql", ORDERS.replace("request int", "request int UNIQUE")),
         ("by-item.sql", ORDERS.replace("item int", "item int UNIQUE")),
@@ -106,6 +110,7 @@ fn a_timeline_a_program_or_a_script_proves_a_fix() {
         ("mail-once.tl", "mail.tl"),
         ("fenced.sql", "price.sql"),
         ("by-request.sql", "orders.sql"),
+        ("bills-once.tl", "bills.tl"),
     ] {
         assert_eq!(problems("fix", &[(PROOF, &proved_by(with, without))]), "", "{with}");
     }
