@@ -40,6 +40,16 @@ test("the right verdict for a wrong reason is told so", async ({ page }) => {
   await expect(asked.locator("[data-right=false]")).toContainText("watchdog");
 });
 
+test("the words about the failing picture leave with it", async ({ page }) => {
+  const asked = await question(page, LESSON, CLAIM);
+  await pick(asked, "fresh");
+  const feedback = asked.locator(".fl-card-side:not([data-remedy]) > p").first();
+  await expect(feedback).toBeVisible();
+  const words = asked.getByText(await feedback.innerText());
+  await asked.getByRole("button", { name: "With the fix" }).tap();
+  await expect(words).toBeHidden();
+});
+
 test("two connections hold or fail without SQLite, and no green follows a wrong answer", async ({ page }) => {
   const modules: string[] = [];
   page.on("request", (request) => modules.push(...(/[^/]+\.wasm$/.exec(request.url()) ?? [])));

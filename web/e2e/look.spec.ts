@@ -142,7 +142,7 @@ for (const { name, width, colorScheme, langs } of LOOKS) {
         await expect(question.locator("[data-outcome]")).toBeVisible();
         // The text of the lesson doesn't matter here.
         await question.evaluate((it, text) => {
-          for (const part of it.querySelectorAll(".fl-stem, .fl-says, .fl-choice-text, .fl-feedback p")) {
+          for (const part of it.querySelectorAll(".fl-stem, .fl-says, .fl-choice-text, .fl-feedback p, .fl-card-side > p:first-child")) {
             // Text beside elements is wrapped in a `span` of its own.
             const nodes = [...part.childNodes].flatMap((it) => (it instanceof Element && it.matches("span:not([class])") ? [...it.childNodes] : it));
             const words = nodes.filter((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());

@@ -82,6 +82,17 @@ test("a believer gets no feedback until the end, then watches the belief fail, a
   await expect(page.locator(".fl-beliefs .fl-asked")).toContainText("The day's report never goes out twice");
 });
 
+test("a wrong option without a belief is listed as wrong, not as unknown", async ({ page }) => {
+  await page.route("**/quiz-claims.json*", async (route) => {
+    const response = await route.fetch();
+    const data = await response.text();
+    await route.fulfill({ response, body: data.replaceAll('"belief":"lock-once"', '"belief":null') });
+  });
+  await takeTest(page, "en", ["lock-once", "uuid"]);
+  await expect(page.locator("[data-ideas=wrong] > summary")).toHaveText("1 more that you got wrong");
+  await expect(page.locator("[data-ideas=not-known]")).toBeHidden();
+});
+
 test("the way back from a section leads to its belief", async ({ page }) => {
   await takeTest(page, "en", ["lasts-until-done", "lock-once", "redlock", "is-owner", "unlock", "uuid", "newest-only"]);
   const last = page.locator(".fl-beliefs > li").last();

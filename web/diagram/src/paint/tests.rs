@@ -107,6 +107,30 @@ fn writes_in_a_row_lose_their_verb_rather_than_their_place() {
 }
 
 #[test]
+fn only_jobs_that_overlap_get_a_band() {
+    let overlap = "lock L lease 10s\n0s A acquire\n0s A work 20s task mail\n\
+        11s B acquire\n11s B work 20s task mail";
+    assert_says(overlap, &["both at work"]);
+    assert!(drawn(overlap).contains("fl-overlap"));
+
+    let in_turn = drawn(&overlap.replace("20s", "4s"));
+    assert!(!in_turn.contains("fl-overlap") && !in_turn.contains("both at work"));
+}
+
+#[test]
+fn a_job_keeps_its_name_where_its_bar_is_too_short() {
+    let name = "send_the_monthly_report_to_all_customers";
+    let svg = drawn(&format!("{LATE}14s B work 1s task {name}"));
+    assert!(svg.contains(name), "{svg}");
+}
+
+#[test]
+fn a_store_that_compares_uuids_does_not_claim_to_know_the_older() {
+    assert_says(LATE, &["rejects older tokens"]);
+    assert_says(&LATE.replace("tokens from 41", "tokens uuid"), &["rejects lower UUIDs"]);
+}
+
+#[test]
 fn tokens_that_are_long_or_have_no_order_mislead_nobody() {
     let long = LATE.replace("from 41", "from 9223372036854769999");
     assert_says(&long, &["…9999", "watermark …0000", "rejected: token too low"]);

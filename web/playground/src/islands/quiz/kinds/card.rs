@@ -41,6 +41,11 @@ fn claim_of(props: &QuestionProps) -> Option<&Claim<String>> {
     }
 }
 
+fn is_wrong(props: &QuestionProps, answer: &Answer) -> bool {
+    let question = props.question();
+    question.chosen(answer).is_some_and(|choice| !question.is_right(choice))
+}
+
 /// The words that open the card of this answer.
 pub fn invitation(props: &QuestionProps, answer: &Answer) -> &'static str {
     let has_fix = claim_of(props).is_some_and(|claim| claim.fix.is_some());
@@ -64,6 +69,8 @@ pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html
     let picture = Picture::of(props, answer);
     let remedy = Remedy::of(props, picture.as_ref());
     let fails = picture.as_ref().is_some_and(|picture| picture.fails(props));
+    // A wrong option's feedback describes the failing picture, so it leaves with that side.
+    let has_explanation = reminder.is_some() || is_wrong(props, answer);
 
     let remedy_side = remedy.filter(|_| *has_shown_remedy.borrow()).map(|remedy| match remedy {
         Remedy::Fix(claim, fix) => fixed(props, claim, fix, answer),
@@ -73,7 +80,7 @@ pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html
         <div class="fl-card">
             { remedy.map(|remedy| switch(props, remedy, fails, &shows_remedy)) }
             <div class="fl-card-side" hidden={*shows_remedy}>
-                if reminder.is_some() { { feedback::paragraph(feedback::explanation(props, answer)) } }
+                if has_explanation { { feedback::paragraph(feedback::explanation(props, answer)) } }
                 { listing(props, remedy) }
                 <div class="fl-alive">{ picture.and_then(|picture| picture.view(props)) }</div>
                 { answers(props, answer, reminder.clone()) }
@@ -116,9 +123,8 @@ fn listing(props: &QuestionProps, remedy: Option<Remedy<'_>>) -> Option<Html> {
 /// What the reader has said, and the right option. Below a question, only what isn't there already.
 fn answers(props: &QuestionProps, answer: &Answer, reminder: Option<Html>) -> Html {
     let is_alone = reminder.is_some();
-    let question = props.question();
-    let chosen = question.chosen(answer);
-    let is_wrong = chosen.is_some_and(|choice| !question.is_right(choice));
+    let chosen = props.question().chosen(answer);
+    let is_wrong = is_wrong(props, answer);
     html! {
         <div class="fl-card-answers">
             { reminder }

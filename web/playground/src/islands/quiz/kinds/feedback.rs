@@ -29,6 +29,7 @@ pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
                 Some(belief) if choice.feedback.is_empty() => &belief.answer,
                 _ => &choice.feedback,
             };
+            let is_on_card = matches!(question.kind, Kind::Claim(_)) && !is_right;
             html! {
                 <>
                     // The option shows this mark, but only this part is read out when it changes.
@@ -38,7 +39,7 @@ pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
                             { props.words().points_to }<strong>{ with_code(&format!("“{belief}”")) }</strong>
                         </p>
                     }
-                    { paragraph(reason) }
+                    if !is_on_card { { paragraph(reason) } }
                     if is_right && !is_prediction { { paragraph(&question.explain) } }
                 </>
             }

@@ -34,6 +34,10 @@ fencelab_lesson::texts! {
         en: "{right} of {count} in the first test",
     },
     pub fn got_wrong(count: usize) = { zh: "答错的（{count}）", en: "{count} that you got wrong" },
+    pub fn more_got_wrong(count: usize) = {
+        zh: "其他答错的（{count}）",
+        en: "{count} more that you got wrong",
+    },
     pub fn not_known(count: usize) = { zh: "还不会的（{count}）", en: "{count} that you didn't know" },
     pub fn missed_or_guessed(count: usize) = {
         zh: "答错、猜对或漏讲的（{count}）",

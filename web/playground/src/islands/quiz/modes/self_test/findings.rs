@@ -96,12 +96,13 @@ pub fn view(
     let gone_rows = gone.iter().map(|belief| html! { <li><s>{ quoted(&belief.belief) }</s></li> });
     let belief_rows =
         beliefs.iter().map(|held| belief_row(data, held, state.earlier_beliefs.contains(held.id)));
+    let wrong_title = if beliefs.is_empty() { words::got_wrong } else { words::more_got_wrong };
     html! {
         <>
             { head(data, &findings, questions.len(), gone.len()) }
             <ul class="fl-beliefs" data-ideas="held">{ for belief_rows }</ul>
             { folded_list("gone", &words::beliefs_gone(gone.len(), lang), true, gone_rows.collect()) }
-            { folded_list("wrong", &words::got_wrong(wrong.len(), lang), beliefs.is_empty(), answer_rows(wrong)) }
+            { folded_list("wrong", &wrong_title(wrong.len(), lang), beliefs.is_empty(), answer_rows(wrong)) }
             { folded_list("not-known", &words::not_known(not_known.len(), lang), beliefs.is_empty(), answer_rows(not_known)) }
             { folded_list("known", &words::got_right(right.len(), lang), false, answer_rows(right)) }
             <div class="fl-result-buttons">
