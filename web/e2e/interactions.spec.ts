@@ -20,7 +20,7 @@ async function choose(frame: FrameLocator, claim: string, option?: string): Prom
   for (const again of await question.locator("[name=again]").all()) await again.click();
   if (option) await question.locator(`input[value=${option}]`).check();
   await question.locator(option ? "[type=submit]" : ".fl-skip").click();
-  await expect(question.locator(".fl-feedback")).toBeVisible();
+  await expect(question.locator(".fl-card")).toBeVisible();
 }
 
 // By column.
