@@ -45,17 +45,18 @@ for (const lang of LANGS) {
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true });
 
-  test("a long story opens on its denied requests", async ({ page }) => {
-    const text = readFileSync(new URL("../../tests/cases/passes/long-job.tl", import.meta.url), "utf8");
-    const lab = new Timeline(page, "en");
-    for (const story of [text, text.replace("1m ", "50m").replace("5m ", "51m")]) {
+  // Each story gets a tab of its own. In one tab, the second could be taken for an edit of the first one's draft.
+  const longJob = readFileSync(new URL("../../tests/cases/passes/long-job.tl", import.meta.url), "utf8");
+  const stories = { early: longJob, late: longJob.replace("1m ", "50m").replace("5m ", "51m") };
+  for (const [when, story] of Object.entries(stories)) {
+    test(`a long story opens on its denied requests, which come ${when}`, async ({ page }) => {
+      const lab = new Timeline(page, "en");
       await page.goto("/en/lab/#start=blank");
-      await page.reload();
       await lab.showPanel("text");
       await paste(lab.text, story);
       await expect(lab.root.locator(".fl-svg").getByText("lock denied").first()).toBeInViewport();
-    }
-  });
+    });
+  }
 
   test("by tapping alone: tell a story, find the order that breaks it, fix it, and copy it for a post", async ({
     page,
