@@ -1,4 +1,7 @@
-//! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks levels, and folders of lessons.
+//! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks levels, pages of
+//! Markdown, and folders of lessons.
+
+mod page;
 
 use crate::{
     Answer, UNMET, UNREADABLE,
@@ -34,6 +37,7 @@ pub fn files(
         Ok(server) => server,
         Err(why) => return Answer::failure(why),
     };
+    let mut empty_pages = 0;
     for file in files {
         if server.as_ref().is_some_and(Server::is_interrupted) {
             let why =
@@ -51,6 +55,11 @@ pub fn files(
             continue;
         }
         let (status, line) = match files::read(file, lang) {
+            Ok(text) if refusal.is_none() && page::is_page(file, &text) => {
+                let has_blocks = page::check(file, &text, &mut answer, lang);
+                empty_pages += usize::from(!has_blocks);
+                continue;
+            }
             Ok(text) if sql::is_sql(file, &text) => match assumptions.for_sql(lang) {
                 Ok(settings) => Checker::new(settings, flags, server.as_ref()).check_line(
                     &text,
@@ -76,6 +85,10 @@ pub fn files(
         };
         answer.status = worse(answer.status, status);
         let _ = writeln!(answer.out, "{}: {line}", files::name(file));
+    }
+    // Most pages of a site have no block, but a check of nothing at all must not pass.
+    if empty_pages == files.len() {
+        answer.status = UNREADABLE;
     }
     answer
 }

@@ -65,18 +65,18 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Run many timelines, and print one line for each: are its expectations met? Or check a folder of
-    /// lessons: timelines, answer keys, links
+    /// Run many timelines, and print one line for each: are its expectations met? Or check the quizzes and
+    /// timelines in Markdown, or a folder of lessons: timelines, answer keys, links
     ///
     /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches.
-    /// Exit status: 0 if all expectations are met, 1 if one isn't, a program or script is broken or a lesson has
-    /// a mistake, 2 if a file can't be read or the server can't be used, 3 if a search stopped early, 4 if a
+    /// Exit status: 0 if all expectations are met, 1 if one isn't, a program or script is broken, a key is wrong or a
+    /// lesson has a mistake, 2 if a file can't be read or the server can't be used, 3 if a search stopped early, 4 if a
     /// script isn't proved safe.
     #[command(
-        after_help = "Examples: fencelab check *.tl\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
+        after_help = "Examples: fencelab check *.tl\n          fencelab check NOTES.md\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
     )]
     Check {
-        /// The timelines, programs, SQL scripts, levels, or folders of lessons
+        /// The timelines, programs, SQL scripts, levels, pages of Markdown, or folders of lessons
         #[arg(required = true)]
         files: Vec<PathBuf>,
         #[command(flatten, next_help_heading = "For programs and SQL scripts")]

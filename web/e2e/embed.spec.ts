@@ -58,20 +58,21 @@ test("a question tells the page of answers and of the score", { tag: "@journey" 
     await frame.getByRole("button", { name: "I'm guessing" }).click();
   };
   const told = { lesson: "02-timeline", question: "asked-first", kind: "choice", confidence: "guess" };
+  const counts = { questions: 1, answered: 1, complete: true };
   await answer("b-is-safe");
   await expect.poll(() => page.evaluate(() => heard)).toEqual([
     { type: "answer", detail: { ...told, correct: false, option: "b-is-safe", belief: "renew-first" } },
-    { type: "score", detail: { score: 0 } },
+    { type: "score", detail: { score: 0, ...counts } },
   ]);
   // The feedback needs more room.
   await isFitting(page, frame);
   await frame.getByRole("button", { name: "Try again" }).click();
   await answer("overwritten");
-  await expect.poll(() => page.evaluate(() => heard.at(-1))).toEqual({ type: "score", detail: { score: 1 } });
+  await expect.poll(() => page.evaluate(() => heard.at(-1))).toEqual({ type: "score", detail: { score: 1, ...counts } });
   await frame.getByRole("button", { name: "Try again" }).click();
   await answer("still-holder");
   await expect.poll(() => page.evaluate(() => heard.length)).toBe(6);
-  expect(await page.evaluate(() => heard.at(-1)?.detail), "a later mistake takes nothing away").toEqual({ score: 1 });
+  expect(await page.evaluate(() => heard.at(-1)?.detail), "a later mistake takes nothing away").toEqual({ score: 1, ...counts });
   expect(await page.evaluate(() => heard[2]?.detail)).toStrictEqual({ ...told, correct: true, option: "overwritten" });
   await frame.getByRole("button", { name: "Try again" }).click();
   await frame.getByRole("button", { name: "I don't know" }).click();

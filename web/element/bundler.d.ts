@@ -5,6 +5,16 @@ declare module "fencelab-element/module.txt" {
   export default ascii;
 }
 
+declare module "fencelab-quiz/module.txt" {
+  const ascii: string;
+  export default ascii;
+}
+
+declare module "fencelab-quiz/style.txt" {
+  const css: string;
+  export default css;
+}
+
 declare module "fencelab-element/style.txt" {
   const css: string;
   export default css;

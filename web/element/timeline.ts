@@ -2,8 +2,10 @@
 
 import type { FencelabChange, FencelabFailure, FencelabTimeline } from "fencelab/element";
 import type { Island } from "fencelab-element/element.js";
+import css from "fencelab-element/style.txt";
 import { warnOfAttribute } from "../loader/frame/options";
 import { isEager, setStatus } from "../loader/frame/status";
+import { themeOf } from "../loader/frame/theme";
 import { make } from "./dom";
 import { isChineseTag, OPTIONS } from "./attributes";
 import { hasParagraphs, hasPoster, isElement, textOf, unindented } from "./content";
@@ -11,17 +13,13 @@ import { fitLabels } from "./font";
 import { failedToLoad, type Mistake, mistakeNote, stopped, swallowedText } from "./mistakes";
 import { loadModule, type Module } from "./module";
 import { whenNear } from "./near";
-import { applyStyle } from "./style";
-import { colourWatcher, themeOfPage } from "./theme";
+import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "./shadow";
+import { ShadowStyle } from "./style";
 
-// jsdom lays nothing out, and has no SVG text. There, the element only keeps its `text`.
-const CAN_DRAW = "SVGTextElement" in globalThis;
+const STYLE = new ShadowStyle(css, "fl-card");
 
 // In pixels. The figure measures its place right after it has been drawn.
 const FIRST_WIDTH = 720;
-
-// A server has no `HTMLElement`, and never constructs this class.
-const Base = globalThis.HTMLElement ?? Object;
 
 export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   static observedAttributes = ["text", "lang", "theme", "loading", "verdict", ...OPTIONS];
@@ -45,7 +43,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   constructor() {
     super();
     if (!CAN_DRAW) return;
-    this.#root.append(colourWatcher(this.#applyTheme), make("div", "fl-reset", this.#card));
+    fillRoot(this.#root, this.#card, this.#applyTheme);
     this.#card.addEventListener("fencelab-change", this.#reportChange);
     this.#card.addEventListener("click", this.#keepFocus);
     // While a page is being parsed, an element gets its content after it has been connected.
@@ -66,12 +64,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   }
 
   connectedCallback(): void {
-    // A script that ran before this one has set a plain property, which hides ours.
-    if (Object.hasOwn(this, "text")) {
-      const early = this.text;
-      Reflect.deleteProperty(this, "text");
-      this.text = early;
-    }
+    adoptProperty(this, "text");
     addEventListener("fencelab-panic", this.#showPanic);
     this.#applyTheme();
     void this.#update();
@@ -209,9 +202,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   };
 
   readonly #applyTheme = (): void => {
-    if (!CAN_DRAW) return;
-    const chosen = this.getAttribute("theme")?.toLowerCase();
-    applyStyle(this.#root, chosen === "light" || chosen === "dark" ? chosen : themeOfPage(this));
+    if (CAN_DRAW) STYLE.apply(this.#root, themeOf(this));
   };
 
   // "Reset" disables itself, and the keyboard would be back at the top of the page.
@@ -229,13 +220,4 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     this.#changedText = detail.text;
     this.dispatchEvent(new CustomEvent("change", { detail, bubbles: true }));
   };
-}
-
-// The nearest `lang`, also from inside another element's shadow root.
-function languageOf(element: Element): string {
-  const marked = element.closest("[lang]");
-  if (marked) return marked.getAttribute("lang") ?? "";
-  const root = element.getRootNode();
-  const isShadowRoot = root.nodeType === Node.DOCUMENT_FRAGMENT_NODE && "host" in root;
-  return isShadowRoot ? languageOf((root as ShadowRoot).host) : "";
 }

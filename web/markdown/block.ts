@@ -1,80 +1,35 @@
-// Turns a `timeline` code block into the element, or into a note about its mistakes. Both plugins do that the same way.
+// Turns a code block into an element, and tells its author what's wrong with it. Both plugins do that the same way.
 
-import type { Element } from "hast";
 import type { FencelabMarkdownOptions } from "fencelab/remark";
-import { isChineseTag, OPTIONS } from "../element/attributes";
-import type { Mistake } from "../element/mistakes";
-import { element } from "./hast";
-import { posterOf } from "./module";
-import { posterView } from "./poster";
+import { renderMisspeltQuiz, renderQuiz } from "./quiz";
+import type { Rendered } from "./rendered";
+import { renderTimeline } from "./timeline";
 
-// A mistake for the terminal. Line 0 is the block's opening fence.
-export interface Warning {
+export interface CodeBlock {
+  language: string;
+  // What follows the language on the opening fence.
+  meta: string;
+  text: string;
+  file: string;
+  // That of the opening fence, from 1.
   line: number;
-  message: string;
 }
 
-export type Rendered = ({ kind: "figure"; figure: Element } | { kind: "mistakes"; note: Element }) & {
-  warnings: Warning[];
-};
+// Returns nothing for a block that isn't ours. With the option `strict`, a mistake is thrown.
+export function renderBlock(block: CodeBlock, options: FencelabMarkdownOptions): Rendered | undefined {
+  const rendered = renderLanguage(block, options);
+  if (!rendered) return undefined;
 
-export const LANGUAGE = "timeline";
-
-const ATTRIBUTES = ["lang", "theme", "verdict", "loading", ...OPTIONS];
-
-// In pixels. The picture can't follow the page's width, and one for a phone is readable everywhere.
-const WIDTH = 360;
-
-// Until the script defines the element, it has no styles of its own.
-const HOST = "display:block;margin-block:16px";
-const NOTE = "padding:0.5em 0.8em;border-left:3px solid #d33;white-space:pre-wrap;overflow-wrap:anywhere";
-
-// `meta` is what follows the language on the opening fence.
-export function renderBlock(text: string, meta: string, options: FencelabMarkdownOptions): Rendered {
-  const attributes: Record<string, string> = { lang: options.lang ?? "en" };
-  if (options.theme) attributes["theme"] = options.theme;
-  Object.assign(attributes, attributesIn(meta));
-  const isChinese = isChineseTag(attributes["lang"] ?? "");
-  const answer = posterOf(text, attributes, {
-    lang: isChinese ? "zh" : "en",
-    theme: attributes["theme"]?.toLowerCase() === "dark" ? "dark" : "light",
-    width: options.width ?? WIDTH,
-  });
-  if (answer.kind === "mistakes") {
-    const notes = answer.mistakes.map(note);
-    const warnings = answer.mistakes.map((mistake) => warning(mistake, text));
-    return { kind: "mistakes", note: element("div", { role: "note" }, ...notes), warnings };
-  }
-  const poster = posterView(answer, isChinese, attributes["verdict"]?.toLowerCase() === "hidden");
-  const figure = element("fencelab-timeline", { ...attributes, text, style: HOST }, poster);
-  return { kind: "figure", figure, warnings: answer.warnings.map((pitfall) => warning(pitfall, text)) };
+  const lines = rendered.warnings.map(({ line, message }) => `${block.file}:${block.line + line}: ${message}`);
+  if (options.strict && rendered.kind === "mistakes") throw new Error(lines.join("\n"));
+  // Site generators don't print remark's own messages.
+  for (const line of lines) console.warn(line);
+  return rendered;
 }
 
-// Reads `lang=zh ask="How long?"`. Other words are for other plugins.
-function attributesIn(meta: string): Record<string, string> {
-  const attributes: Record<string, string> = {};
-  for (const [, name = "", doubleQuoted, singleQuoted, bare] of meta.matchAll(
-    /([\w-]+)=(?:"([^"]*)"|'([^']*)'|(\S*))/g,
-  )) {
-    if (ATTRIBUTES.includes(name)) attributes[name] = doubleQuoted ?? singleQuoted ?? bare ?? "";
-  }
-  return attributes;
-}
-
-function note([message, line, help]: Mistake): Element {
-  const rows = [element("div", {}, ...marked(message))];
-  if (line) rows.push(element("div", {}, element("code", {}, line)));
-  if (help) rows.push(element("div", {}, ...marked(help)));
-  return element("div", { style: NOTE }, ...rows);
-}
-
-// What stands between backticks is part of a timeline.
-function marked(text: string): (Element | string)[] {
-  return text.split("`").map((part, index) => (index % 2 === 0 ? part : element("code", {}, part)));
-}
-
-function warning(mistake: Mistake, text: string): Warning {
-  const [, wrongLine] = mistake;
-  const index = wrongLine === "" ? -1 : text.split("\n").findIndex((line) => line.trim() === wrongLine);
-  return { line: index + 1, message: mistake.filter((part) => part !== "").join("\n") };
+function renderLanguage({ language, meta, text }: CodeBlock, options: FencelabMarkdownOptions): Rendered | undefined {
+  if (language === "timeline") return renderTimeline(text, meta, options);
+  if (language.toLowerCase() === "fencelab-quiz") return renderQuiz(text, meta, options);
+  if (/^fence.?lab.?q/i.test(language)) return renderMisspeltQuiz(language, text, options);
+  return undefined;
 }

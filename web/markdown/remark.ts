@@ -1,11 +1,11 @@
-// `fencelab/remark`: draws each `timeline` code block, in Markdown and in MDX.
+// `fencelab/remark`: draws each `timeline` and `fencelab-quiz` code block, in Markdown and in MDX.
 
 /*! Fencelab, MIT OR Apache-2.0. NOTICES.txt in the npm package has the licences of all that is in this file. */
 
 import type { FencelabMarkdownOptions } from "fencelab/remark";
 import type { Element } from "hast";
 import type { Code, Node, Parent } from "mdast";
-import { LANGUAGE, renderBlock } from "./block";
+import { renderBlock } from "./block";
 
 interface File {
   path?: string;
@@ -20,7 +20,7 @@ function replaceBlocks(node: Node, file: File, options: FencelabMarkdownOptions)
   const children: Node[] = [];
   for (const child of (node as Parent).children) {
     replaceBlocks(child, file, options);
-    if (child.type === "code" && child.lang === LANGUAGE) children.push(...nodesFor(child, file, options));
+    if (child.type === "code") children.push(...nodesFor(child, file, options));
     else children.push(child);
   }
   node.children = children;
@@ -28,12 +28,13 @@ function replaceBlocks(node: Node, file: File, options: FencelabMarkdownOptions)
 
 function nodesFor(code: Code, file: File, options: FencelabMarkdownOptions): Node[] {
   // remark keeps Windows' line ends, and an HTML parser doesn't.
-  const block = renderBlock(code.value.replace(/\r\n?/g, "\n"), code.meta ?? "", options);
-  const fenceLine = code.position?.start.line ?? 1;
-  // Site generators don't print remark's own messages.
-  for (const { line, message } of block.warnings)
-    console.warn(`${file.path ?? "Markdown"}:${fenceLine + line}: ${message}`);
-  return block.kind === "figure" ? [shownAs(block.figure)] : [shownAs(block.note), code];
+  const text = code.value.replace(/\r\n?/g, "\n");
+  const place = { file: file.path ?? "Markdown", line: code.position?.start.line ?? 1 };
+  const block = renderBlock({ language: code.lang ?? "", meta: code.meta ?? "", text, ...place }, options);
+  if (!block) return [code];
+
+  if (block.kind === "element") return [shownAs(block.element)];
+  return block.keepsCode ? [shownAs(block.note), code] : [shownAs(block.note)];
 }
 
 // remark-rehype and MDX make an element of any node with this data, even where raw HTML is turned off.

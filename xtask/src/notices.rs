@@ -59,7 +59,8 @@ fn generate() -> Outcome<[(&'static str, String); 3]> {
     site.extend(upstream::in_sqlite_wasm()?);
 
     let mut package = everywhere;
-    let bindings = ["--package=fencelab-bindings", "--package=fencelab-element", "--features=draw"];
+    let bindings = ["--package=fencelab-bindings", "--features=draw"];
+    let bindings = [bindings, wasm::ELEMENT_PACKAGES].concat();
     package.extend(crates::linked(&bindings, &[WASM])?);
     package.extend(scripts.into_iter().filter(|script| script.name == crate::npm::DEPENDENCY));
 

@@ -56,8 +56,8 @@ fn package_with(more: Vec<(&str, PathBuf)>, profile: Profile) -> Outcome<PathBuf
         inline(folder)?;
     }
     bundle(&package, &drawing)?;
-    add_element(&package, profile)?;
-    add_markdown(&package, &drawing)?;
+    add_elements(&package, profile)?;
+    add_markdown(&package, &drawing, profile)?;
     Ok(package)
 }
 
@@ -124,27 +124,42 @@ fn bundle(package: &Path, drawing: &Path) -> Outcome {
     write(&scripts.join("package.json"), "{ \"type\": \"commonjs\" }\n")
 }
 
-/// Adds `fencelab/element`, for `import` and for `require` and script tags.
-fn add_element(package: &Path, profile: Profile) -> Outcome {
+/// Adds `fencelab/element` and `fencelab/quiz`, for `import` and for `require` and script tags.
+fn add_elements(package: &Path, profile: Profile) -> Outcome {
+    let quiz_exports = [
+        "--global-name=fencelabQuiz",
+        "--footer:js=if (typeof module === \"object\") module.exports = fencelabQuiz;",
+    ];
+    let outfile = |file: String| format!("--outfile={}", package.join(file).display());
+
     element::build(profile)?;
-    element::bundle(profile, "esm", &package.join("element.js"))?;
-    element::bundle(profile, "iife", &element_script(profile))?;
-    let types = package.join("element.d.ts");
-    about(&types, std::fs::copy(&types, package.join("script/element.d.ts"))).map(drop)
+    for (script, exports) in [(element::TIMELINE, &[][..]), (element::QUIZ, &quiz_exports)] {
+        let name = script.name;
+        run(script.bundler(profile).arg("--format=esm").arg(outfile(format!("{name}.js"))))?;
+        run(script
+            .bundler(profile)
+            .arg("--format=iife")
+            .args(exports)
+            .arg(outfile(format!("script/{name}.js"))))?;
+        let types = package.join(format!("{name}.d.ts"));
+        about(&types, std::fs::copy(&types, package.join(format!("script/{name}.d.ts"))))?;
+    }
+    Ok(())
 }
 
-/// Adds the plugins for markdown-it and remark, with the module of the folder `drawing`.
-fn add_markdown(package: &Path, drawing: &Path) -> Outcome {
+/// Adds the plugins for markdown-it and remark, with the module of the folder `drawing`, and the quiz's.
+fn add_markdown(package: &Path, drawing: &Path, profile: Profile) -> Outcome {
     let module = format!("--alias:fencelab-draw={}", drawing.display());
-    // Both import the module from `markdown.js`.
+    let quiz = element::QUIZ.alias(profile);
+    // Both import the modules from `markdown.js`.
     run(crate::bundle::esbuild(MARKDOWN_IT)
-        .args(["web/markdown/remark.ts", &module])
+        .args(["web/markdown/remark.ts", &module, &quiz])
         .args(["--format=esm", "--splitting", "--chunk-names=markdown"])
         .arg(format!("--outdir={}", package.display())))?;
     // `md.use(require(…))` needs the function itself.
     let for_require = "--footer:js=module.exports = module.exports.default;";
     let script = package.join("script/markdown-it.js");
-    esbuild(Path::new(MARKDOWN_IT), &script, &[&module, "--format=cjs", for_require])
+    esbuild(Path::new(MARKDOWN_IT), &script, &[&module, &quiz, "--format=cjs", for_require])
 }
 
 fn esbuild(entry: &Path, out: &Path, options: &[&str]) -> Outcome {

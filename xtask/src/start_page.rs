@@ -2,7 +2,7 @@
 
 use crate::{
     element,
-    run::{Outcome, root},
+    run::{Outcome, root, run},
     wasm::Profile,
 };
 use fencelab_server::Server;
@@ -63,8 +63,9 @@ impl StartPage {
 
 /// Builds the script of `<fencelab-timeline>`, which the page loads after [`Stage::Figure`]. Its module has to be compiled.
 pub fn finish_figure() -> Outcome {
-    element::finish(Profile::Dev)?;
-    element::bundle(Profile::Dev, "esm", &element_script())
+    element::TIMELINE.finish(Profile::Dev)?;
+    let out = format!("--outfile={}", element_script().display());
+    run(element::TIMELINE.bundler(Profile::Dev).args(["--format=esm", &out]))
 }
 
 fn element_script() -> PathBuf {

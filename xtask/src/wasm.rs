@@ -47,8 +47,12 @@ impl Profile {
 /// The site's modules: each is the crate `fencelab-NAME`, in `web/modules/NAME`.
 pub const OF_SITE: [&str; 3] = ["figure", "lab", "sql-checker"];
 
-/// The module of the npm package's element, named in the same way.
+/// The modules of the npm package's elements, named in the same way.
 pub const ELEMENT: &str = "element";
+pub const QUIZ: &str = "quiz";
+
+/// Cargo's arguments for those two.
+pub const ELEMENT_PACKAGES: [&str; 2] = ["--package=fencelab-element", "--package=fencelab-quiz"];
 
 /// Cargo's arguments for the site's modules.
 pub fn packages() -> [String; 3] {
@@ -92,9 +96,9 @@ pub fn finish_for_site(profile: Profile) -> Outcome {
     together(&OF_SITE, |name| finish(name, profile))
 }
 
-/// Compiles the element's module, for [`finish`].
-pub fn compile_element(profile: Profile) -> Outcome {
-    run(wasm_cargo("build", profile).arg("--package=fencelab-element"))
+/// Compiles the elements' modules, for [`finish`].
+pub fn compile_elements(profile: Profile) -> Outcome {
+    run(wasm_cargo("build", profile).args(ELEMENT_PACKAGES))
 }
 
 fn wasm_cargo(subcommand: &str, profile: Profile) -> Command {
@@ -121,7 +125,7 @@ pub fn finish(name: &str, profile: Profile) -> Outcome {
     }
     stamp.clear()?;
     module.bind(&raw)?;
-    if ["figure", ELEMENT].contains(&name) {
+    if ["figure", ELEMENT, QUIZ].contains(&name) {
         module.rename_yew_properties()?;
     }
     if profile == Profile::Release {

@@ -13,6 +13,7 @@ mod grade;
 mod gradebook;
 mod lessons;
 mod manual;
+mod pages;
 mod roster;
 mod scores;
 mod sql;

@@ -136,7 +136,15 @@ impl Game {
     /// while another worker acts.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let (mut world, stake) = (self.world(Reductions::ALL), self.terms.stake.mark());
+        self.answer_within(Options::default().states_max)
+    }
+
+    /// [`Self::answer`], from a search that stops after this many states.
+    #[must_use]
+    pub fn answer_within(&self, states_max: u32) -> Answer {
+        let mut world = self.world(Reductions::ALL);
+        world.rules.options.states_max = states_max;
+        let stake = self.terms.stake.mark();
         let found = find(&mut world, (stake, stake, 0), &mut |_| ControlFlow::Continue(()));
         match found.ways.is_empty() {
             false => Answer::Broken,
@@ -170,8 +178,14 @@ impl Game {
         if self.blocks_first_worker(&self.program.in_turn()) {
             return None;
         }
-        let own = self.after(&[], |board| Some(board.finish(0)))?;
-        (1..own.len().min(STALLS_MAX)).rev().find_map(|done| {
+        self.stalls().find(|text| self.blocks_first_worker(text))
+    }
+
+    /// The timelines in which the first worker stalls until the others are done, and what's at stake holds. The latest
+    /// stall comes first.
+    pub fn stalls(&self) -> impl Iterator<Item = String> {
+        let own = self.after(&[], |board| Some(board.finish(0))).unwrap_or_default();
+        (1..own.len().min(STALLS_MAX)).rev().filter_map(move |done| {
             let before = &own[..done];
             let rest: Vec<Action> = self.after(before, |board| {
                 let others_first = (1..self.scenario.scripts.len()).chain([0]);
@@ -179,7 +193,7 @@ impl Game {
                 (!board.is_broken()).then_some(rest)
             })?;
             let (text, _) = self.timeline(&[before, &rest].concat())?;
-            self.blocks_first_worker(&text).then_some(text)
+            Some(text)
         })
     }
 

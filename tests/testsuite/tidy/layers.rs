@@ -9,7 +9,7 @@ use std::{
     path::Path,
 };
 
-const LAYERS: [Folder; 15] = [
+const LAYERS: [Folder; 16] = [
     Folder {
         path: "src",
         layers: &[
@@ -95,6 +95,20 @@ const LAYERS: [Folder; 15] = [
         cycles: Cycles::NoneBetweenFiles,
         may_use_parent: false,
         imports_min: 20,
+        ..Folder::DEFAULT
+    },
+    Folder {
+        path: "web/block/src",
+        layers: &[
+            "limits | mistake | beliefs",
+            "markdown",
+            "draft | page",
+            "proof",
+            "proved",
+            "quiz",
+        ],
+        cycles: Cycles::NoneBetweenFiles,
+        imports_min: 30,
         ..Folder::DEFAULT
     },
     Folder {

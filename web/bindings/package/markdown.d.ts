@@ -1,11 +1,13 @@
 // The options of both Markdown plugins.
 
-/** How the figures of a site are made. A block can override the first two: ` ```timeline lang=zh `. */
+/** How the figures and quizzes of a site are made. A block can override the first two: ` ```timeline lang=zh `. */
 export interface FencelabMarkdownOptions {
-  /** A language tag. Chinese ones show Chinese, and all others English: `"en"` unless given. */
+  /** A language tag. Chinese ones show Chinese, and all others English. Unless given, figures are English, and quizzes follow the page. */
   lang?: string | undefined;
   /** The colours. Unless given, the picture is light, and the live figure follows the page. */
   theme?: "light" | "dark" | undefined;
   /** The width of the picture that shows until the figure starts, from 320 to 4000 pixels: 360 unless given. */
   width?: number | undefined;
+  /** Makes a mistake in a block fail the build. Otherwise, the page shows the mistake, and the build goes on. */
+  strict?: boolean | undefined;
 }

@@ -3,5 +3,5 @@ import type { FencelabMarkdownOptions } from "./markdown.js";
 
 export type { FencelabMarkdownOptions };
 
-/** Turns each `timeline` code block into `<fencelab-timeline>`, with its picture inside. Works in Markdown and MDX. */
+/** Turns each `timeline` or `fencelab-quiz` code block into its element, which also reads without scripts. Works in Markdown and MDX. */
 export default function fencelab(options?: FencelabMarkdownOptions): (tree: { type: string }, file: object) => void;

@@ -227,6 +227,7 @@ test("ten share one module, also with the script twice and beside embed.js", asy
     "web/loader/frame/embed.ts",
     "--bundle",
     '--define:SITE_LANGS=["en"]',
+    "--define:SITE_PARTS={}",
     `--outfile=${join(place, "embed.js")}`,
   ];
   output(tool("web", "esbuild"), embed, root);

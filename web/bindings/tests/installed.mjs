@@ -23,4 +23,6 @@ assert.match(await readFile("node_modules/fencelab/README.md", "utf8"), /^# fenc
 // Without a page, it only has to be there.
 await import("fencelab/element");
 require("fencelab/element");
+for (const quiz of [await import("fencelab/quiz"), require("fencelab/quiz")])
+  assert.deepEqual(await quiz.startCodeBlocks(), []);
 console.log("Each entry of the package works.");

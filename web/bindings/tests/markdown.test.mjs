@@ -6,28 +6,12 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { example, hasStatus, LATE, openTab, shortenPause, showsOutcome } from "./figure.mjs";
 import { imported, launchBrowser, output, project, tool } from "./project.mjs";
-import { load, root } from "./support.mjs";
+import { renderersIn } from "./renderers.mjs";
+import { root } from "./support.mjs";
 
 const { place } = project();
-const installed = join(place, "node_modules/fencelab");
 const { JSDOM } = (await imported("jsdom")).default;
-const { unified } = await imported("unified");
-const [MarkdownIt, remarkParse, remarkRehype, rehypeStringify] = await Promise.all(
-  ["markdown-it", "remark-parse", "remark-rehype", "rehype-stringify"].map(
-    async (name) => (await imported(name)).default,
-  ),
-);
-const forMarkdownIt = (await load(installed, "markdown-it.js")).default;
-const forRemark = (await load(installed, "remark.js")).default;
-
-const RENDERERS = {
-  "markdown-it": (markdown, options) =>
-    new MarkdownIt().use(forMarkdownIt, options).render(markdown, { relativePath: "post.md" }),
-  remark: (markdown, options) => {
-    const processor = unified().use(remarkParse).use(forRemark, options).use(remarkRehype).use(rehypeStringify);
-    return String(processor.processSync({ value: markdown, path: "post.md" }));
-  },
-};
+const RENDERERS = await renderersIn(place);
 
 const block = (text, meta = "") => `\`\`\`timeline ${meta}\n${text}\n\`\`\`\n\n`;
 

@@ -14,14 +14,17 @@ export const tool = (tools, name) => join(root, tools, "node_modules/.bin", name
 export const imported = (name) =>
   import(createRequire(join(root, "web/e2e/package.json")).resolve(name));
 
+/** How Chromium is started. */
+export const BROWSER = {
+  executablePath: process.env.FENCELAB_CHROMIUM ?? "/usr/bin/chromium-headless-shell",
+  // Repainting only a part of a tile can round a corner's pixel differently, and tests compare pictures exactly.
+  args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--disable-partial-raster"],
+};
+
 /** Starts Chromium. */
 export const launchBrowser = async () => {
   const { chromium } = (await imported("playwright-core")).default;
-  return chromium.launch({
-    executablePath: process.env.FENCELAB_CHROMIUM ?? "/usr/bin/chromium-headless-shell",
-    // Repainting only a part of a tile can round a corner's pixel differently, and tests compare pictures exactly.
-    args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--disable-partial-raster"],
-  });
+  return chromium.launch(BROWSER);
 };
 
 /** Runs a program, and gives what it prints. What it prints when it fails is part of the error. */

@@ -6,9 +6,10 @@ import { test } from "node:test";
 import { brotliCompressSync } from "node:zlib";
 import { folder } from "./support.mjs";
 
-test("the element is within its gate", () => {
-  // More than the site's first figure, since it also has to explain the mistakes in a text.
-  const gate = 362_000;
-  const size = brotliCompressSync(readFileSync(join(folder, "script/element.js"))).length;
-  assert.ok(size <= gate, `${size} bytes after brotli, of ${gate}`);
-});
+// The element has more than the site's first figure, since it also has to explain the mistakes in a text.
+for (const [name, gate] of Object.entries({ element: 365_000, quiz: 770_000 })) {
+  test(`the script of the ${name} is within its gate`, () => {
+    const size = brotliCompressSync(readFileSync(join(folder, `script/${name}.js`))).length;
+    assert.ok(size <= gate, `${size} bytes after brotli, of ${gate}`);
+  });
+}

@@ -10,7 +10,9 @@ pub mod sql;
 mod text;
 mod timeline;
 
-pub use text::{ColouredLine, Colours, Words, code_spans, comment_start, phrases};
+pub use text::{
+    ColouredLine, Colours, Formatted, Passage, Span, Words, code_spans, comment_start, phrases,
+};
 pub use timeline::{
     case::{WrongStep, step_events},
     denied::denied_writes,

@@ -1,5 +1,6 @@
 // A student's work on the questions of a page: its score, and the state that an LMS or a SPLICE host keeps of it.
 
+import type { FencelabScore } from "fencelab/quiz";
 import { pack, unpack } from "../link/codec";
 import { all, type Entry, keepAll, LEVEL, PREFIX, saysSolved } from "../page/kept";
 import { unlistedQuestions } from "./attempt-v1";
@@ -89,6 +90,7 @@ export class Attempt {
     if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
     if (this.#right.has(question)) this.#inBrowser?.keepRight(question);
+    else this.#inBrowser?.keepWrong(question);
 
     const { answer, beside } = keysOf(this.lesson, question);
     this.#newKeys.add(answer).add(beside);
@@ -97,13 +99,30 @@ export class Attempt {
   // From 0 to 1. There's none before the first answer that counts.
   get score(): number | undefined {
     if (!this.#counted.some((id) => this.#answered.has(id))) return undefined;
-    return this.#counted.filter((id) => this.#isRight(id)).length / this.#counted.length;
+    return this.summary.score;
+  }
+
+  // Unlike `score`, this is there before the first answer, and knows the answers of earlier visits.
+  get summary(): FencelabScore {
+    const questions = this.#counted.length;
+    const right = this.#counted.filter((id) => this.#isRight(id)).length;
+    const answered = this.#counted.filter((id) => this.#wasAnswered(id)).length;
+    return { score: right / Math.max(questions, 1), questions, answered, complete: answered === questions };
+  }
+
+  #isRight(id: string): boolean {
+    return this.#firstInBrowser(id) ?? (this.#right.has(id) || this.#inBrowser?.wasRight(id) === true);
+  }
+
+  #wasAnswered(id: string): boolean {
+    return (
+      this.#answered.has(id) || this.#firstInBrowser(id) !== undefined || this.#inBrowser?.wasAnswered(id) === true
+    );
   }
 
   // Once a system has given its state, the browser's memory doesn't matter: it may be of another student.
-  #isRight(id: string): boolean {
-    const first = this.questions.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
-    return first ?? (this.#right.has(id) || this.#inBrowser?.wasRight(id) === true);
+  #firstInBrowser(id: string): boolean | undefined {
+    return this.questions.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
   }
 
   get isComplete(): boolean {

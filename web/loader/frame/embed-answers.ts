@@ -26,10 +26,12 @@ export class EmbedAnswers implements Entries {
     private readonly storage: Storage,
     // What the keys of this embed's entries begin with.
     private readonly scope: string,
-    lesson: string,
+    private readonly lesson: string,
     { current, spare }: Available,
+    // Whether the embed is a lesson's whole page. No other had several questions when attempts weren't listed.
+    isLesson: boolean,
   ) {
-    const began = this.#listedQuestions() ?? this.#unlistedQuestions(lesson, { current, spare });
+    const began = this.#listedQuestions() ?? (isLesson ? this.#unlistedQuestions(lesson, { current, spare }) : current);
     // If none of them is left, the lesson is a new one.
     this.began = began.some((id) => current.includes(id) || spare.includes(id)) ? began : current;
     this.questions = this.began.map((question) => keysOf(lesson, question));
@@ -43,7 +45,7 @@ export class EmbedAnswers implements Entries {
     try {
       // Some web views have `null` in place of storage.
       if (!localStorage) return undefined;
-      const answers = new EmbedAnswers(localStorage, scope, lesson, questions);
+      const answers = new EmbedAnswers(localStorage, scope, lesson, questions, !page.startsWith("embed/"));
       replaceStorage(answers);
       return answers;
     } catch {
@@ -87,9 +89,25 @@ export class EmbedAnswers implements Entries {
     return this.storage.getItem(`${this.scope}right:${question}`) !== null;
   }
 
+  // An earlier release has marked only right answers, and a level's entry may be no answer yet.
+  wasAnswered(question: string): boolean {
+    const { answer } = keysOf(this.lesson, question);
+    const isStored = !answer.startsWith(PREFIX + LEVEL) && this.#own(answer) !== undefined;
+    return isStored || this.wasRight(question) || this.#own(`wrong:${question}`) !== undefined;
+  }
+
   keepRight(question: string): void {
+    this.#mark(`right:${question}`);
+  }
+
+  // "Try again" deletes the answer itself.
+  keepWrong(question: string): void {
+    this.#mark(`wrong:${question}`);
+  }
+
+  #mark(name: string): void {
     try {
-      this.storage.setItem(`${this.scope}right:${question}`, "");
+      this.storage.setItem(this.scope + name, "");
     } catch {
       // Storage is full: the attempt remembers the answer while the page is open.
     }

@@ -1,9 +1,12 @@
 // Loaded by other sites: <fencelab-figure lesson="02-timeline" name="seed" lang="en"> shows that figure or question in a
-// frame, fits its height, reports its status, and dispatches the events "answer", "score" and "change".
+// frame, fits its height, follows the page's theme, reports its status, and dispatches the events "answer", "score" and "change".
 
+import type { FencelabScore } from "fencelab/quiz";
+import { notFoundMessage } from "./not-found";
 import { warnOfAttribute } from "./options";
 import type { StatusMessage } from "./report-status";
 import { isEager, setStatus } from "./status";
+import { themeOf, watchColour } from "./theme";
 
 // The site's languages. Its generator puts them in front of this script.
 declare const SITE_LANGS: string[];
@@ -18,11 +21,14 @@ const OPTIONS = ["workbench", "verdict", "theme", "attempts", "seed"];
 const SILENCE_MS = 3_000;
 const OUR_SUBJECTS = /^(fencelab\.status|lti\.frameResize|SPLICE\.)/;
 
-const NOT_FOUND = {
-  zh: "Fencelab没能加载这部分内容。请检查lesson和name属性，以及这个网址能否打开：",
-  en: "Fencelab couldn't load this part. Check the attributes lesson and name, and that this address opens: ",
-};
-const NOTE_STYLE = "padding:0.5em 0.8em;border-left:3px solid #d33;overflow-wrap:anywhere";
+const NOTE_STYLE = "padding:0.5em 0.8em;border-left:3px solid #d33;overflow-wrap:anywhere;white-space:pre-line";
+
+// A whole lesson scrolls by itself, and fills the element if CSS gives that a height. Otherwise, it gets most of the
+// window as that is now: with `vh`, a window that is made as high as the page would make the page higher.
+const lessonHeight = (): string => `height:clamp(24rem,${0.85 * innerHeight}px,56rem);min-height:100%;max-height:100%`;
+
+// Numbers the timelines from links, which have no name.
+let linkCount = 0;
 
 // Only the first part of a language tag counts, in any case: zh-CN, zh-Hans, ZH and zh_TW are Chinese.
 const langOf = (element: HTMLElement): "zh" | "en" => (/^\s*zh(?![a-z])/i.test(element.lang) ? "zh" : "en");
@@ -42,23 +48,40 @@ function address(it: HTMLElement): URL {
   return url;
 }
 
+// The theme reaches a page that's open as a message, so that the reader's work stays.
+function withoutTheme(address: string): string {
+  const url = new URL(address);
+  url.searchParams.delete("theme");
+  return url.href;
+}
+
 class Figure extends HTMLElement {
   #frame = document.createElement("iframe");
   #note: HTMLElement | undefined;
   // Whether one of our pages has answered from the current address. The reader may follow links from there to any site.
   #hasAnswered = false;
   #silence: ReturnType<typeof setTimeout> | undefined;
+  #score: FencelabScore | undefined;
+  // The title of the page in the frame, once that has loaded.
+  #pageTitle: string | undefined;
+  #linkNumber: number | undefined;
 
-  static observedAttributes = ["lang", "lesson", "name", "link", "loading", ...OPTIONS];
+  static observedAttributes = ["lang", "lesson", "name", "link", "loading", "title", ...OPTIONS];
+
+  constructor() {
+    super();
+    watchColour(this.#frame, this.#passOnTheme);
+  }
+
+  // What the last `score` event said or, before it, what the reader's earlier answers come to.
+  get score(): FencelabScore | undefined {
+    return this.#score;
+  }
 
   connectedCallback(): void {
     const frame = this.#frame;
-    frame.title = this.title || "Fencelab";
     frame.allow = "clipboard-write";
     frame.addEventListener("load", this.#awaitAnswer);
-    // A whole lesson scrolls by itself.
-    const height = this.hasAttribute("name") || this.hasAttribute("link") ? "32rem" : "85vh";
-    frame.style.cssText = `display:block;width:100%;height:${height};border:0`;
     this.style.display ||= "block";
     this.#start();
     addEventListener("message", this.#hear);
@@ -71,7 +94,10 @@ class Figure extends HTMLElement {
   }
 
   attributeChangedCallback(): void {
-    if (this.#frame.isConnected && this.#frame.src !== address(this).href) this.#start();
+    if (!this.#frame.isConnected) return;
+    if (withoutTheme(this.#frame.src) !== withoutTheme(address(this).href)) this.#start();
+    this.#passOnTheme();
+    this.#nameFrame();
   }
 
   // Taking the frame out ends its old page, whose messages would otherwise count for the new one.
@@ -80,13 +106,38 @@ class Figure extends HTMLElement {
     frame.remove();
     clearTimeout(this.#silence);
     this.#hasAnswered = false;
+    this.#score = undefined;
+    this.#pageTitle = undefined;
     setStatus(this, "loading");
 
     // The page in the frame warns of the other options.
     warnOfAttribute(this, "loading", langOf(this) === "zh");
     frame.loading = isEager(this) ? "eager" : "lazy";
     frame.src = address(this).href;
+    const height = this.getAttribute("name") || this.getAttribute("link") ? "height:32rem" : lessonHeight();
+    frame.style.cssText += `;display:block;width:100%;border:0;min-height:0;max-height:none;${height}`;
+    this.#passOnTheme();
+    this.#nameFrame();
     this.replaceChildren(frame);
+  }
+
+  #passOnTheme = (): void => {
+    const theme = themeOf(this);
+    // Newer browsers give this to the page as its preferred scheme, before its script has run.
+    this.#frame.style.colorScheme = theme;
+    this.#frame.contentWindow?.postMessage({ subject: "fencelab.theme", theme }, "*");
+  };
+
+  // Screen readers tell frames apart by their titles.
+  #nameFrame(): void {
+    const isLink = Boolean(this.getAttribute("link"));
+    if (isLink && this.#linkNumber === undefined) {
+      linkCount += 1;
+      this.#linkNumber = linkCount;
+    }
+    const part = isLink ? this.#linkNumber : this.getAttribute("name");
+    const page = this.#pageTitle ?? (isLink ? "Fencelab" : `${this.getAttribute("lesson")} · Fencelab`);
+    this.#frame.title = this.title || (part ? `${page} (${part})` : page);
   }
 
   #awaitAnswer = (): void => {
@@ -99,8 +150,7 @@ class Figure extends HTMLElement {
   #showNotFound(): void {
     if (this.#note?.isConnected) return;
     const lang = langOf(this);
-    const { origin, pathname } = address(this);
-    const message = NOT_FOUND[lang] + origin + pathname;
+    const message = notFoundMessage(this, address(this), lang);
 
     this.#note = Object.assign(document.createElement("p"), { lang, textContent: message });
     this.#note.setAttribute("role", "alert");
@@ -117,19 +167,23 @@ class Figure extends HTMLElement {
     setStatus(this, "loading");
   }
 
-  #takeStatus({ status, page, height }: StatusMessage, isFirstPage: boolean): void {
+  #takeStatus({ status, page, height, title }: StatusMessage, isFirstPage: boolean): void {
     // Some hosts answer a wrong address with the front page.
     const isOtherPage = isFirstPage && page === "whole" && Boolean(this.getAttribute("name") || this.getAttribute("link"));
     if (page === "none" || isOtherPage) return this.#showNotFound();
 
     this.#note?.remove();
     if (height) this.#frame.style.height = `${height}px`;
+    this.#passOnTheme();
+    // Until the page has started, its title may tell an outcome that it's going to hide.
+    if (status !== "loading") this.#pageTitle = title;
+    this.#nameFrame();
     setStatus(this, status);
   }
 
   #hear = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.#frame.contentWindow) return;
-    const { subject, height, name, data: detail, score } = Object(data);
+    const { subject, height, name, data: detail, score, summary } = Object(data);
     const isFirstPage = !this.#hasAnswered || this.#note?.isConnected === true;
     // In a sandbox or after a redirect, a page that works has another origin.
     if (OUR_SUBJECTS.test(subject)) this.#noteAnswer();
@@ -138,7 +192,8 @@ class Figure extends HTMLElement {
     if (origin !== root.origin) return;
     const send = (type: string, detail: unknown): boolean => this.dispatchEvent(new CustomEvent(type, { detail }));
     if (subject === "lti.frameResize") this.#frame.style.height = `${height}px`;
-    else if (subject === "SPLICE.reportScoreAndState") send("score", { score });
+    else if (subject === "fencelab.score") this.#score = summary;
+    else if (subject === "SPLICE.reportScoreAndState") send("score", { ...this.#score, score });
     else if (subject === "SPLICE.sendEvent") send(name, detail);
   };
 }

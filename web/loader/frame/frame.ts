@@ -35,7 +35,8 @@ export function start(tools: Tools): string | undefined {
   const isChinese = tools.langOf(document.body) === "zh";
   for (const option of OPTIONS_WITH_VALUES) warnIfUnknown(option, options.get(option), isChinese);
   const theme = options.get("theme");
-  if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
+  // <fencelab-figure> may have named a newer one.
+  if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] ??= theme;
   if (options.get("verdict") === "hidden") hideVerdict();
   if (visit.isScored && options.get("attempts") === "first") document.querySelector("main")?.setAttribute("data-attempts", "first");
   const own = document.querySelector<HTMLElement>("[data-own]");
@@ -44,7 +45,8 @@ export function start(tools: Tools): string | undefined {
     for (const island of document.querySelectorAll<HTMLElement>("fencelab-timeline, fencelab-quiz")) island.dataset["lab"] = "";
   }
   if ("alone" in document.body.dataset) openLink();
-  if (document.body.classList.contains("embed")) reportHeight();
+  if (visit.isEmbedded && document.querySelector(".fl-self-test")) document.body.classList.add("fitted");
+  if (document.body.matches(".embed, .fitted")) reportHeight();
   addEventListener("fencelab-change", (event) => {
     if (!(event instanceof CustomEvent && event.target instanceof Element)) return;
     // The lab doesn't send its outcome: its event is the state of a link.

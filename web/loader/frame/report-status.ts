@@ -1,4 +1,4 @@
-// Tells <fencelab-figure> whether the page in its frame works. This is part of the page's own script, so that it can
+// Tells <fencelab-figure> whether the page in its frame works, and takes its theme. This is part of the page's own script, so that it can
 // report that another script didn't load.
 
 import type { FencelabFailure } from "fencelab/element";
@@ -12,6 +12,7 @@ export interface StatusMessage {
   // A part is one figure, question or level. "none" stands in for a missing page.
   page: "part" | "whole" | "none";
   height: number | undefined;
+  title: string;
 }
 
 const { body } = document;
@@ -20,12 +21,19 @@ const isPart = body.classList.contains("embed");
 function send(status: Status): void {
   const page = body.classList.contains("choose") ? "none" : isPart ? "part" : "whole";
   // A frame that's out of view gets no resize notifications, and would change its height under the first click.
-  const height = isPart && status !== "loading" ? Math.ceil(body.getBoundingClientRect().height) : undefined;
-  parent.postMessage({ subject: "fencelab.status", status, page, height } satisfies StatusMessage, "*");
+  const height =
+    body.matches(".embed, .fitted") && status !== "loading"
+      ? Math.ceil(body.getBoundingClientRect().height)
+      : undefined;
+  parent.postMessage(
+    { subject: "fencelab.status", status, page, height, title: document.title } satisfies StatusMessage,
+    "*",
+  );
 }
 
 // `connected` resolves with whether the script that reports answers and scores has started.
 export async function reportStatus(connected: Promise<boolean>): Promise<void> {
+  addEventListener("message", takeTheme);
   send("loading");
   if (!(await connected)) return send(failure("cannot-load", "main > .fl-note-missing"));
 
@@ -37,6 +45,12 @@ export async function reportStatus(connected: Promise<boolean>): Promise<void> {
   const report = (): void => void islandsStarted().then(() => send(currentStatus()));
   for (const type of ["fencelab-awake", "fencelab-island-failed"]) addEventListener(type, report, { capture: true });
   report();
+}
+
+function takeTheme({ source, data }: MessageEvent): void {
+  const { subject, theme } = Object(data);
+  if (source !== parent || subject !== "fencelab.theme") return;
+  if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
 }
 
 function currentStatus(): Status {

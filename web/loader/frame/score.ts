@@ -10,7 +10,7 @@ import { type Answer, responseCode } from "./interactions";
 import { offerEarlierAnswers, sayUnscored } from "./score-notes";
 import { connectScorm } from "./scorm";
 import { findLms, type Lms } from "./scorm-api";
-import { connectSplice, tell } from "./splice";
+import { connectSplice, tell, tellSummary } from "./splice";
 import type { Visit } from "./visit";
 
 // Returns the student's id, if there's an LMS.
@@ -30,8 +30,10 @@ export function reportScore(visit: Visit, tools: Tools): string | undefined {
   const inBrowser = lms || self === top ? undefined : keepAnswersApart(visit, lesson, questions, tools);
   const attempt = new Attempt(lesson, questions, inBrowser);
   const report = connect(lms, attempt, visit, tools);
+  tellSummary(attempt);
   onAnswer((answer) => {
     attempt.record(answer.question, answer.correct, responseCode(answer));
+    tellSummary(attempt);
     report(answer.question);
   });
   return lms?.get("cmi.core.student_id");

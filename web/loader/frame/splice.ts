@@ -19,6 +19,11 @@ export function tell(name: string, data: object): void {
   if (self !== top) parent.postMessage({ subject: "SPLICE.sendEvent", name, data }, "*");
 }
 
+// For the `score` of <fencelab-figure>. A SPLICE host takes each report as a grade, so this is a message of our own.
+export function tellSummary({ summary }: Attempt): void {
+  if (self !== top && summary.questions > 0) parent.postMessage({ subject: "fencelab.score", summary }, "*");
+}
+
 // Maybe nobody answers. So the page goes on without the kept state, and takes it over when it comes. Returns what to
 // call after each answer.
 export function connectSplice(attempt: Attempt, tools: Tools): (question: string) => void {
@@ -33,6 +38,7 @@ export function connectSplice(attempt: Attempt, tools: Tools): (question: string
     removeEventListener("message", take);
     if (data.error !== undefined) return;
     attempt.restore(kept(data.state));
+    tellSummary(attempt);
     withdrawEarlierAnswers();
     showQuestions(attempt.asked, tools);
     // The reports so far lacked the earlier answers, and have lowered the score.

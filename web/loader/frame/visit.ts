@@ -13,6 +13,8 @@ const ROOT = new URL("../", import.meta.url).href;
 export interface Visit {
   // The host's page, below the root of a language: `02-timeline/`.
   embedded: string;
+  // Whether the page in the frame is that one.
+  isEmbedded: boolean;
   // Whether the page in the frame reports a score.
   isScored: boolean;
   // The address of the host's page, in the reader's language.
@@ -24,7 +26,7 @@ export function followVisit(): Visit {
   const place = placeOf(here);
   // A SCORM package has only one page.
   if (self === top || !place)
-    return { embedded: "", isScored: !here.searchParams.has(UNSCORED), wayBack: here.pathname };
+    return { embedded: "", isEmbedded: false, isScored: !here.searchParams.has(UNSCORED), wayBack: here.pathname };
 
   // A script has led here, or the reader has followed a link before this script ran.
   const previous = previousPage();
@@ -35,8 +37,9 @@ export function followVisit(): Visit {
   addEventListener("click", (event) => carryAlongLink(event, here), { capture: true });
 
   const embedded = embeddedPage(here);
-  const isScored = embedded === place.page && !here.searchParams.has(UNSCORED);
-  return { embedded, isScored, wayBack: `${ROOT}${place.lang}/${embedded}` };
+  const isEmbedded = embedded === place.page;
+  const isScored = isEmbedded && !here.searchParams.has(UNSCORED);
+  return { embedded, isEmbedded, isScored, wayBack: `${ROOT}${place.lang}/${embedded}` };
 }
 
 export const unscoredAddress = (): string => `${location.pathname}?${UNSCORED}`;

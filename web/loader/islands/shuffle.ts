@@ -1,6 +1,8 @@
 // Gives each reader their own order of choices. The first picture gets it as soon as the page's script runs, and the
 // quiz when it wakes up, so nothing moves then.
 
+import { inSeededOrder } from "./seeded-order";
+
 // Of an exercise: its start, and then its options.
 interface Controls {
   versions: { text?: string; id?: string }[];
@@ -33,15 +35,7 @@ function keptSeed(): string | undefined {
 }
 
 function inOrder<T>(choices: T[], name: (choice: T) => string): T[] {
-  const rank = (choice: T): number => {
-    let hash = 0;
-    for (const sign of `${name(choice)}/${seed}`) {
-      hash = Math.imul(hash ^ sign.charCodeAt(0), 0x85ebca6b);
-      hash ^= hash >>> 15;
-    }
-    return hash;
-  };
-  return seed === undefined ? choices : [...choices].sort((one, other) => rank(one) - rank(other));
+  return seed === undefined ? choices : inSeededOrder(choices, name, seed);
 }
 
 // The data of a quiz or a level, in the reader's order.

@@ -17,16 +17,15 @@ mod links;
 mod minutes;
 mod pages;
 mod placed;
-mod promise;
 mod proof;
 mod report;
+mod scripts;
 mod self_tests;
 mod sentences;
 mod steps;
 mod syntax;
 mod teach;
 mod terms;
-mod turns;
 mod words;
 
 use crate::{
@@ -172,7 +171,8 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
     let predictions = lesson.predictions.values().cloned().chain(embedded).collect();
     let predictions = Quiz { id: "predict".to_owned(), items: predictions };
     report.counts.add("predictions", predictions.items.len());
-    for quiz in lesson.quizzes.values().chain([&predictions]) {
+    let of_toml = lesson.quizzes.values().filter(|quiz| !lesson.is_in_block(&quiz.id));
+    for quiz in of_toml.chain([&predictions]) {
         for problem in check(quiz, &book.langs) {
             let place = spot::of(&lesson.file, &problem.path);
             report.question(place, problem);
@@ -181,7 +181,7 @@ fn questions(lesson: &Lesson, book: &Book, report: &mut Report) {
     for item in lesson.items() {
         let is_marked = matches!(&item.kind, Kind::Choose(own) if own.kind == ChooseKind::Marked);
         if book.author == Author::Project && is_marked {
-            let place = spot::of(&lesson.file, &item.id);
+            let place = lesson.place_of(&item.id);
             report.problem(
                 place,
                 bilingual!(
@@ -210,7 +210,7 @@ fn ids(book: &Book, report: &mut Report) {
         let cards = lesson.cards.iter().map(|card| ("card", &card.id));
         for id in items.chain(cards) {
             if let Some(other) = seen.insert(id, &lesson.id) {
-                let place = spot::of(&lesson.file, id.1);
+                let place = lesson.place_of(id.1);
                 report.problem(
                     place,
                     Words {

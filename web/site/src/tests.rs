@@ -1,6 +1,7 @@
 //! Tests of a site made from anybody's lessons: one language, one lesson, and whatever somebody puts into it.
 
 mod attachments;
+mod blocks;
 mod cases;
 mod claims;
 mod copies;
@@ -86,6 +87,13 @@ fn told(folder: &Path) -> String {
     problems.iter().map(|it| it.in_lang(fencelab::wording::Lang::En) + "\n").collect()
 }
 
+/// [`told`], which then removes the folder.
+fn problems_of(folder: PathBuf) -> String {
+    let problems = told(&folder);
+    fs::remove_dir_all(folder).expect("removed");
+    problems
+}
+
 /// Asserts that each relative link and picture of these pages leads to a file, and to an anchor in it.
 fn assert_links_work(site: &BTreeMap<String, String>) {
     let mut count = 0;
@@ -126,7 +134,10 @@ fn a_site_in_one_language_knows_no_other() {
             );
         }
         assert!(!site["sitemap.xml"].contains(&format!("/{other}/")));
-        assert_eq!(site["embed.js"], format!("{{const SITE_LANGS=[\"{lang}\"];\nstart();}}\n"));
+        let start = format!("{{const SITE_LANGS=[\"{lang}\"],SITE_PARTS={{\"01-first\":[\"");
+        assert!(
+            site["embed.js"].starts_with(&start) && site["embed.js"].ends_with(";\nstart();}\n")
+        );
         assert!(!site["sw.js"].contains(&format!("\"{other}\"")));
         assert!(site[&format!("{lang}/index.html")].contains("href=\"01-first/\""), "it's listed");
         assert!(site[&format!("{lang}/01-first/index.html")].contains("/lab/"), "it has a lab");

@@ -23,7 +23,7 @@ pub fn clippy() -> Outcome {
         .args(["clippy", "--lib"])
         .args(wasm::TESTED)
         .args(wasm::packages())
-        .arg("--package=fencelab-element")
+        .args(wasm::ELEMENT_PACKAGES)
         .args(deny))
 }
 

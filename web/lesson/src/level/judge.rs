@@ -1,6 +1,6 @@
 //! Asks the explorer about the versions of a level, and checks that its answers make a level.
 
-use super::{Pause, Verdict, Version, file::Mistake};
+use super::{Pause, Verdict, Version, terms::Mistake};
 use crate::{text::Words, timeline::expect::checked};
 use fencelab::{
     explore::{

@@ -1,6 +1,6 @@
 //! The pointers of a listing: `#@ read` or `//@ read` at the end of a line says which step of the program it is.
 
-use super::{Language, file::Mistake};
+use super::{Language, terms::Mistake};
 use diffy::{DiffOptions, HunkRange};
 use fencelab::{
     program::{Instruction, Program},

@@ -7,13 +7,15 @@ mod file;
 mod judge;
 #[cfg(feature = "level-files")]
 mod listing;
+mod terms;
 #[cfg(all(test, feature = "level-files"))]
 mod tests;
 
 #[cfg(feature = "level-files")]
-pub use file::{LevelFile, Mistake, terms};
+pub use file::LevelFile;
 #[cfg(feature = "level-files")]
 pub use listing::whole_diff;
+pub use terms::{Mistake, terms};
 
 use crate::text::Words;
 use fencelab::{

@@ -1,6 +1,11 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::{choice::Choice, fix::Fix, proof::Proof, texts::Texts};
+use super::{
+    choice::Choice,
+    fix::Fix,
+    proof::{Proof, ProofPicture},
+    texts::Texts,
+};
 use crate::text::{Colours, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -18,6 +23,9 @@ pub struct Claim<Text = Words> {
     pub is_pseudocode: bool,
     /// The figure that follows the right answer, as `PAGE/NAME`.
     pub figure: Option<String>,
+    /// What is shown in place of that figure.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture: Option<ProofPicture<Text>>,
     /// What makes up for a wrong claim, if its author has written that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fix: Option<Box<Fix<Text>>>,
@@ -61,8 +69,8 @@ impl Claim {
     /// Hands its texts to the check for missing translations.
     pub(super) fn list_texts<'a>(&'a self, texts: &mut Texts<'a>) {
         // Without `..`, so that a new text isn't forgotten. A listing needs no translation.
-        let Self { says, options, fix, code: _, colours: _, is_pseudocode: _, figure: _, proof: _ } =
-            self;
+        #[rustfmt::skip]
+        let Self { says, options, fix, code: _, colours: _, is_pseudocode: _, figure: _, picture: _, proof: _ } = self;
         texts.needed.push(says);
         if let Some(fix) = fix {
             fix.list_texts(texts);
@@ -86,6 +94,7 @@ impl Claim {
             colours: self.colours.clone(),
             is_pseudocode: self.is_pseudocode,
             figure: self.figure.clone(),
+            picture: self.picture.as_ref().map(|picture| picture.in_lang(lang)),
             fix: self.fix.as_ref().map(|fix| Box::new(fix.in_lang(lang))),
             proof: self.proof.clone(),
             options: options.collect(),

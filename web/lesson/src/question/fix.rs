@@ -1,6 +1,9 @@
 //! The fix of a wrong claim: a second claim about the changed code, which holds.
 
-use super::{proof::Proof, texts::Texts};
+use super::{
+    proof::{Proof, ProofPicture},
+    texts::Texts,
+};
 use crate::text::Words;
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -19,7 +22,10 @@ pub struct Fix<Text = Words> {
     /// The address of tested code: `https://…`, or a path below the root of a language.
     pub link: Option<String>,
     /// The figure of the same accident with the change, as `PAGE/NAME`.
-    pub figure: String,
+    pub figure: Option<String>,
+    /// What is shown in place of that figure.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture: Option<ProofPicture<Text>>,
     /// What only the build has.
     #[serde(skip)]
     pub evidence: FixEvidence,
@@ -52,6 +58,7 @@ impl Fix {
             limit: self.limit.to_lang(lang),
             link: self.link.clone(),
             figure: self.figure.clone(),
+            picture: self.picture.as_ref().map(|picture| picture.in_lang(lang)),
             evidence: self.evidence.clone(),
         }
     }

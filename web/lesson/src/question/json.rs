@@ -9,6 +9,7 @@ use super::{
     order::{Order, Step},
     quiz::{Kind, Question},
 };
+use crate::text::Formatted;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
 /// The `claim` of an option that its author has marked.
@@ -40,6 +41,8 @@ struct QuestionJson {
     steps: Vec<Step<String>>,
     #[serde(default)]
     hint: String,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    formatted: Vec<Formatted>,
 }
 
 #[derive(Default, Serialize, Deserialize)]
@@ -57,7 +60,7 @@ struct OptionJson {
 
 impl Serialize for Question<String> {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        let Self { id, misconception, stem, explain, is_retired, kind } = self.clone();
+        let Self { id, misconception, stem, explain, is_retired, formatted, kind } = self.clone();
         let common = QuestionJson {
             id,
             misconception,
@@ -65,6 +68,7 @@ impl Serialize for Question<String> {
             stem,
             explain,
             is_retired,
+            formatted,
             controls: Some(Controls::default()),
             ..QuestionJson::default()
         };
@@ -81,6 +85,7 @@ impl<'de> Deserialize<'de> for Question<String> {
             stem: json.stem.clone(),
             explain: json.explain.clone(),
             is_retired: json.is_retired,
+            formatted: json.formatted.clone(),
             kind: json.into_kind().ok_or_else(|| D::Error::custom("unknown `kind`"))?,
         })
     }

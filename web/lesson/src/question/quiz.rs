@@ -7,7 +7,7 @@ use super::{
     claim::Claim,
     order::Order,
 };
-use crate::text::Words;
+use crate::text::{Formatted, Passage, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
 
@@ -36,6 +36,8 @@ pub struct Question<Text = Words> {
     pub explain: Text,
     /// Whether the review has stopped asking it. Embeds and started attempts still do.
     pub is_retired: bool,
+    /// Those of its texts that have more Markdown than backticks, in any language.
+    pub formatted: Vec<Formatted>,
     /// What the reader does.
     pub kind: Kind<Text>,
 }
@@ -86,6 +88,7 @@ impl Question {
             stem: self.stem.to_lang(lang),
             explain: self.explain.to_lang(lang),
             is_retired: self.is_retired,
+            formatted: self.formatted.clone(),
             kind: match &self.kind {
                 Kind::Choose(choose) => Kind::Choose(choose.in_lang(lang)),
                 Kind::Claim(claim) => Kind::Claim(claim.in_lang(lang)),
@@ -122,8 +125,14 @@ impl<Text> Question<Text> {
             stem: Text::default(),
             explain: Text::default(),
             is_retired: false,
+            formatted: Vec::new(),
             kind,
         }
+    }
+
+    /// How one of its texts is shown, if that has more Markdown than backticks.
+    pub fn format_of(&self, plain: &str) -> Option<&[Passage]> {
+        Some(&self.formatted.iter().find(|own| own.plain == plain)?.passages)
     }
 
     /// What pages and events call its kind. To a host, a claim is a `choice`.
@@ -193,6 +202,11 @@ impl<Text> Question<Text> {
         self.choices().into_iter().find(|choice| choice.id == *id)
     }
 
+    /// The option that an answer has chosen, if that's a wrong one.
+    pub fn wrong_choice(&self, answer: &Answer) -> Option<&Choice<Text>> {
+        self.chosen(answer).filter(|choice| !self.is_right(choice))
+    }
+
     /// Whether this is its right option.
     pub fn is_right(&self, choice: &Choice<Text>) -> bool {
         match &self.kind {
@@ -217,7 +231,7 @@ impl<Text> Question<Text> {
         let mut figures: Vec<_> = self.choices().into_iter().flat_map(|own| &own.figure).collect();
         if let Kind::Claim(claim) = &self.kind {
             figures.extend(&claim.figure);
-            figures.extend(claim.fix.as_ref().map(|fix| &fix.figure));
+            figures.extend(claim.fix.iter().flat_map(|fix| &fix.figure));
         }
         figures
     }

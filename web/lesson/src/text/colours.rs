@@ -1,5 +1,6 @@
 //! The colours of code in a listing. The build finds those of a level, so pages need no grammars.
 
+use super::comment::comment_start;
 use serde::{Deserialize, Serialize};
 
 /// A line of code without its indentation, and a letter for each of its bytes: `k` in a keyword, `s` in a string, `n` in
@@ -11,6 +12,15 @@ pub type ColouredLine = [String; 2];
 pub struct Colours(pub Vec<ColouredLine>);
 
 impl Colours {
+    /// Colours only the comments of these lines, which takes no grammar.
+    pub fn of_comments<'l>(lines: impl Iterator<Item = &'l str>, language: &str) -> Self {
+        let coloured = lines.map(str::trim_start).filter_map(|line| {
+            let start = comment_start(line, language)?;
+            Some([line.to_owned(), ".".repeat(start) + &"c".repeat(line.len() - start)])
+        });
+        Self(coloured.collect())
+    }
+
     /// The pieces of a line, each with its letter. `None` if no listing has the line.
     #[must_use]
     pub fn pieces<'l>(&self, line: &'l str) -> Option<Vec<(u8, &'l str)>> {

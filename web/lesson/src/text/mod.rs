@@ -2,11 +2,13 @@
 
 mod colours;
 mod comment;
+mod formatted;
 mod phrases;
 mod table;
 mod words;
 
 pub use colours::{ColouredLine, Colours};
 pub use comment::comment_start;
+pub use formatted::{Formatted, Passage, Span};
 pub use phrases::phrases;
 pub use words::{Words, code_spans};

@@ -1,7 +1,7 @@
-//! Inline code in the texts of a question or a challenge.
+//! Inline code and other Markdown in the texts of a question or a challenge.
 
 use super::list::each;
-use fencelab_lesson::code_spans;
+use fencelab_lesson::{Passage, Span, code_spans};
 use yew::prelude::*;
 
 /// A text in which what stands between backticks is code.
@@ -13,5 +13,38 @@ pub fn with_code(text: &str) -> Html {
     each(code_spans(text).map(|(part, is_code)| match is_code {
         true => html! { <code translate="no">{ part }</code> },
         false => part.into(),
+    }))
+}
+
+/// A text from a quiz block. It may stand in a paragraph or a label, so the style sheet makes its lines.
+pub fn passages(passages: &[Passage]) -> Html {
+    each(passages.iter().map(|passage| match passage {
+        Passage::Paragraph { spans } => html! { <span class="fl-passage">{ styled(spans) }</span> },
+        Passage::Quotation { spans } => html! { <span class="fl-passage fl-quotation">{ styled(spans) }</span> },
+        Passage::ListItem { marker, spans } => html! {
+            <span class="fl-passage fl-list-item"><span>{ marker }</span><span>{ styled(spans) }</span></span>
+        },
+        Passage::Listing { code } => html! { <code class="fl-passage fl-code-lines" translate="no">{ code }</code> },
+    }))
+}
+
+fn styled(spans: &[Span]) -> Html {
+    each(spans.iter().map(|Span { text, is_code, is_strong, is_emphasised, link }| {
+        let mut view = if *is_code {
+            html! { <code translate="no">{ text }</code> }
+        } else {
+            text.into()
+        };
+        if *is_strong {
+            view = html! { <strong>{ view }</strong> };
+        }
+        if *is_emphasised {
+            view = html! { <em>{ view }</em> };
+        }
+        // The page may not have saved the reader's answers.
+        if let Some(href) = link.clone() {
+            view = html! { <a {href} target="_blank" rel="noopener">{ view }</a> };
+        }
+        view
     }))
 }

@@ -5,7 +5,8 @@ use crate::{
     content::{
         belief::{self, Belief},
         book::{Author, Book},
-        lesson::{Lesson, twice},
+        lesson::Lesson,
+        name::twice,
         spot,
     },
 };
@@ -116,8 +117,9 @@ fn options(item: &Question, page: &Lesson, book: &Book, report: &mut Report) {
         report.problem(spot::of(&page.file, &item.id), no_figure(figure));
     }
 
+    let needs_beliefs = matches!(item.kind, Kind::Claim(_)) && !page.is_in_block(&item.id);
     for choice in item.choices() {
-        let place = || spot::of(&page.file, &format!("{}/{}", item.id, choice.id));
+        let place = || page.place_of(&format!("{}/{}", item.id, choice.id));
         match &choice.belief {
             Some(id) if book.belief(id).is_none() => report.problem(place(), no_belief(id)),
             Some(_) if item.is_right(choice) => report.problem(
@@ -127,7 +129,7 @@ fn options(item: &Question, page: &Lesson, book: &Book, report: &mut Report) {
                     en: "this is the right answer, so it states no misconception: take out its `belief`",
                 ),
             ),
-            None if matches!(item.kind, Kind::Claim(_)) && !item.is_right(choice) => report.warning(
+            None if needs_beliefs && !item.is_right(choice) => report.warning(
                 place(),
                 bilingual!(
                     zh: "选这一项的人信了哪个误区？请写上belief",
@@ -141,7 +143,8 @@ fn options(item: &Question, page: &Lesson, book: &Book, report: &mut Report) {
 
 fn topics(book: &Book, report: &mut Report) {
     for lesson in &book.lessons {
-        for item in lesson.items().filter(|item| book.belief(&item.misconception).is_none()) {
+        for item in lesson.items_of_toml().filter(|item| book.belief(&item.misconception).is_none())
+        {
             let message = if item.misconception == item.id {
                 bilingual!(
                     zh: "这道题没写misconception：请写一个misconceptions.toml里有的",

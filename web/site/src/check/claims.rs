@@ -1,7 +1,7 @@
 //! Executes the key of each colleague's claim. A claim is wrong if its harm can happen, and right if no order has it.
 
 use crate::{
-    check::{proof::Trial, report::Report},
+    check::{proof::ProofFile, report::Report},
     content::{
         book::{Author, Book},
         folder::Folder,
@@ -15,13 +15,13 @@ use std::path::Path;
 pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     let path = lesson.file.with_file_name("");
     let folder = Folder { path, root: &book.root, langs: &book.langs };
-    for item in lesson.items() {
+    for item in lesson.items_of_toml() {
         let Kind::Claim(claim) = &item.kind else { continue };
         report.counts.add("claims", 1);
         let place = |name: &str| spot::of(&lesson.file, &format!("{}/{name}", item.id));
 
         let file = folder.path(&claim.proof.file);
-        let trial = Trial { proof: &claim.proof, file: &file, place: &place, conceded: None };
+        let trial = ProofFile { proof: &claim.proof, file: &file, place: &place, conceded: None };
         let is_true = match trial.run(report) {
             Ok(is_true) => is_true,
             Err(problem) => {
@@ -41,7 +41,7 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
                 bilingual!(zh: "页面上错误的说法都要有fix", en: "a wrong claim on a page needs a `fix`"),
             );
         }
-        if claim.figure.is_none() {
+        if claim.figure.is_none() && claim.picture.is_none() {
             report.warning(
                 spot::of(&lesson.file, &item.id),
                 bilingual!(

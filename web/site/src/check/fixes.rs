@@ -4,10 +4,9 @@
 use crate::{
     check::{
         links::in_the_site,
-        promise,
-        proof::Trial,
+        proof::ProofFile,
         report::Report,
-        turns::{self, Cost},
+        scripts::{ScriptWorkers, has_same_queries},
     },
     content::{
         book::Book,
@@ -21,7 +20,11 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab::{Run, timeline::parse};
+use fencelab::Run;
+use fencelab_block::proof::{
+    promise::{self, Promise},
+    turns::{self, Cost, ProgramWorkers, Workers},
+};
 use fencelab_diagram::controls::{Setup, sweep};
 use fencelab_lesson::{
     Words, bilingual,
@@ -33,7 +36,7 @@ use std::path::PathBuf;
 /// The book has to have the figures that it borrows.
 pub fn check(book: &Book, report: &mut Report) {
     for (_, lesson) in book.prose() {
-        for item in lesson.items() {
+        for item in lesson.items_of_toml() {
             let Kind::Claim(claim @ Claim { fix: Some(fix), .. }) = &item.kind else { continue };
             report.counts.add("fixes", 1);
             let checked = CheckedFix { book, lesson, question: &item.id, claim, fix };
@@ -43,6 +46,18 @@ pub fn check(book: &Book, report: &mut Report) {
             report.problems.extend(found.into_iter().filter_map(Result::err));
         }
     }
+}
+
+/// Runs both proofs in turns. `None` if one can't be run like that.
+fn cost(with: &Proof, without: &Proof) -> Option<Cost> {
+    turns::cost(&*workers_of(with)?, &*workers_of(without)?)
+}
+
+fn workers_of(proof: &Proof) -> Option<Box<dyn Workers>> {
+    if proof.is_sql {
+        return Some(Box::new(ScriptWorkers(Exercise::parse(&proof.text).ok()?)));
+    }
+    Some(Box::new(ProgramWorkers::of(proof)?))
 }
 
 struct CheckedFix<'a> {
@@ -71,7 +86,7 @@ impl CheckedFix<'_> {
     fn holds_in(&self, proof: &Proof, field: &str, report: &mut Report) -> Result<bool, Problem> {
         let place = |name: &str| self.place(if name == "proof" { field } else { name });
         let conceded = self.claim.proof.property.as_deref();
-        Trial { proof, file: &self.path_of(proof), place: &place, conceded }.run(report)
+        ProofFile { proof, file: &self.path_of(proof), place: &place, conceded }.run(report)
     }
 
     fn prove(&self, report: &mut Report) -> Result<(), Problem> {
@@ -90,9 +105,9 @@ impl CheckedFix<'_> {
         let without = self.without();
         // A fix that lets nobody finish isn't proved either, but the lost work says why.
         if let (Err(_), Ok(without)) = (&holds, &without)
-            && let Some(Cost::Work(loss)) = turns::cost(with, without)
+            && let Some(Cost::Work(loss)) = cost(with, without)
         {
-            return Err(self.stops_work(&loss));
+            return Err(self.at("proof", turns::stops_work(&loss)));
         }
         if !holds? {
             let file = self.path_of(with);
@@ -122,7 +137,7 @@ impl CheckedFix<'_> {
             let text = promise::with_goals_of(&with.text, &without.text);
             return Ok(Proof { text, ..without.clone() });
         }
-        if with.is_sql == without.is_sql && promise::has_same_queries(&with.text, &without.text) {
+        if with.is_sql == without.is_sql && has_same_queries(&with.text, &without.text) {
             return Ok(without.clone());
         }
         let one = &with.file;
@@ -136,25 +151,18 @@ impl CheckedFix<'_> {
     fn turns(&self, with: &Proof, without: &Proof) -> Result<(), Problem> {
         let one = &with.file;
         let other = &without.file;
-        match turns::cost(with, without) {
+        match cost(with, without) {
             Some(Cost::Nothing) => Ok(()),
-            Some(Cost::Work(loss)) => Err(self.stops_work(&loss)),
-            Some(Cost::OtherStory(Words { zh, en })) => Err(self.at("proof", bilingual!(
-                zh: "{one}和{other}只能差在改法上，可是{zh}",
-                en: "{one} may differ from {other} only in the fix, but {en}",
-            ))),
-            None => Err(self.at("proof", bilingual!(
-                zh: "没法让这个proof里的worker轮流执行：请改写成程序（worker A, B:）",
-                en: "the workers of this proof can't be run in turns: write it as a program (`worker A, B:`)",
-            ))),
+            Some(Cost::Work(loss)) => Err(self.at("proof", turns::stops_work(&loss))),
+            Some(Cost::OtherStory(Words { zh, en })) => Err(self.at(
+                "proof",
+                bilingual!(
+                    zh: "{one}和{other}只能差在改法上，可是{zh}",
+                    en: "{one} may differ from {other} only in the fix, but {en}",
+                ),
+            )),
+            None => Err(self.at("proof", turns::cannot_take_turns())),
         }
-    }
-
-    fn stops_work(&self, Words { zh, en }: &Words) -> Problem {
-        self.at("proof", bilingual!(
-            zh: "这个改法把该做的事也拦住了：即使轮流执行，{zh}",
-            en: "this fix also stops work that should be done: even when the workers take turns, {en}",
-        ))
     }
 
     fn patch(&self) -> Result<(), Problem> {
@@ -201,8 +209,17 @@ impl CheckedFix<'_> {
 
     /// The promise is the picture's headline, wherever the reader drags its slider.
     fn picture(&self) -> Result<(), Problem> {
+        let Some(figure) = &self.fix.figure else {
+            if self.fix.picture.is_some() {
+                return Ok(());
+            }
+            return Err(self.at("proof", bilingual!(
+                zh: "SQL脚本画不成时间线：请在figure里写[timelines]或[connections]里的名字",
+                en: "an SQL script has no picture of its own: set `figure` to a name from [timelines] or [connections]",
+            )));
+        };
         // `beliefs::check` reports a figure that doesn't exist.
-        let Some((page, name)) = self.book.figure(&self.fix.figure) else { return Ok(()) };
+        let Some((page, name)) = self.book.figure(figure) else { return Ok(()) };
         let fault = match page.connections.get(name) {
             Some(figure) => self.fault_of_script(&figure.scripts[0]),
             None => self.fault_of_timeline(page, name),
@@ -213,7 +230,7 @@ impl CheckedFix<'_> {
     fn fault_of_script(&self, script: &ScheduledScript) -> Option<Words> {
         let with = &self.fix.evidence.with;
         let file = script.file.display();
-        if with.is_sql && !promise::has_same_queries(&with.text, &script.text) {
+        if with.is_sql && !has_same_queries(&with.text, &script.text) {
             return Some(bilingual!(
                 zh: "这张图检查的不是promise：{file}的-- result和-- never要和proof的相同",
                 en: "this figure doesn't check the promise: {file} needs the proof's `-- result` and `-- never`",
@@ -227,13 +244,9 @@ impl CheckedFix<'_> {
     }
 
     fn fault_of_timeline(&self, page: &Lesson, name: &str) -> Option<Words> {
-        let FixEvidence { with, property, .. } = &self.fix.evidence;
-        let has_goals = !with.is_sql && !promise::goal_lines(&with.text).is_empty();
-        let judged = |text: &str| {
-            if has_goals { promise::with_goals_of(&with.text, text) } else { text.to_owned() }
-        };
+        let promise = Promise::of(&self.fix.evidence);
         let written = &page.timelines[name];
-        if !parse(&judged(written)).is_readable() {
+        if !promise.applies_to(written) {
             return Some(bilingual!(
                 zh: "proof的目标也要用在这张图上：两边的存储和行要同名",
                 en: "the proof's goals also apply to this figure: give their stores and rows the same names",
@@ -243,9 +256,7 @@ impl CheckedFix<'_> {
         // A setup that fails is reported when the figure's page is made.
         let setup = page.setup(name, written, self.book.langs[0]).ok()?;
         let only_slider = Setup { accepts: Some(Vec::new()), fix: None, ..setup };
-        let breaks = |text: &str, _: &Run| {
-            promise::is_broken(&judged(text), property.as_deref()).then_some(())
-        };
+        let breaks = |text: &str, _: &Run| promise.is_broken_by(text).then_some(());
         let ((), text) = sweep(written, only_slider, breaks)?;
         Some(if text == *written {
             bilingual!(

@@ -1,20 +1,14 @@
 //! Tries every order of a proof: a timeline, a program or an SQL script.
 
 use crate::{check::report::Report, content::connections::unreadable, problem::Problem};
-use fencelab::{
-    explore::{
-        self, Answer, Options,
-        game::{Game, Stake},
-    },
-    program::Document,
-    timeline::Severity,
-};
-use fencelab_lesson::{Words, bilingual, holds, level, question::Proof};
+use fencelab::explore::Answer;
+use fencelab_block::proof::{Remark, Spot, Trial};
+use fencelab_lesson::{Words, bilingual, question::Proof};
 use fencelab_sql::{Exercise, Hint, Settings, Sqlite, wording};
-use std::{ops::ControlFlow, path::Path};
+use std::path::Path;
 
 /// A proof, and where to report what's wrong with it.
-pub struct Trial<'a> {
+pub struct ProofFile<'a> {
     pub proof: &'a Proof,
     pub file: &'a Path,
     /// The place of a field of its claim or its fix.
@@ -23,7 +17,7 @@ pub struct Trial<'a> {
     pub conceded: Option<&'a str>,
 }
 
-impl Trial<'_> {
+impl ProofFile<'_> {
     /// Whether the claim is true. `report` gets the proof's own warnings, and one if it may have missed its harm.
     pub fn run(&self, report: &mut Report) -> Result<bool, Problem> {
         let answer =
@@ -88,98 +82,18 @@ impl Trial<'_> {
     }
 
     fn explore(&self, report: &mut Report) -> Result<Answer, Problem> {
-        let Proof { text, property, short_pauses, faults, .. } = self.proof;
-        let document = Document::parse(text);
-        for found in &document.diagnostics {
-            let message =
-                Words::of(|lang| format!("{}: {}", found.message(lang), found.help(lang)));
-            let problem = self.in_proof(found.line + 1, Problem::new(message));
-            if found.severity == Severity::Error {
-                return Err(problem);
-            }
-            report.once(problem.warning_if(true));
+        let trial = Trial { conceded: self.conceded, ..Trial::of_file(self.proof) };
+        let tried = trial.run().map_err(|remark| self.placed(remark))?;
+        for remark in tried.warnings {
+            report.once(self.placed(remark).warning_if(true));
         }
-
-        let terms = level::terms(property.as_deref(), *short_pauses, faults)
-            .map_err(|mistake| self.at(&mistake.path, mistake.message))?;
-        if terms.stake == Stake::Goals && document.parsed.goals().is_empty() {
-            let message = bilingual!(
-                zh: "同事说不会出什么问题？写上property，例如\"acknowledged-write-lost\"，或者在proof里写目标（always……）",
-                en: "which harm does the colleague deny? Add a `property`, such as \"acknowledged-write-lost\", or a goal in the proof (`always …`)",
-            );
-            return Err(self.at("proof", message));
-        }
-
-        let stake = terms.stake;
-        let program = Game::new(text, terms);
-        if program.is_none() && (stake == Stake::ForeignRelease || !faults.is_empty()) {
-            let message = bilingual!(
-                zh: "用faults或foreign-release时，proof要写成程序（worker A, B:），不能是时间线",
-                en: "with `faults` or `foreign-release`, the proof has to be a program (`worker A, B:`), and not a timeline",
-            );
-            return Err(self.at("proof", message));
-        }
-
-        let options = Options { short_pauses: *short_pauses, ..Options::default() };
-        let explored =
-            explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
-        let answer = match program {
-            Some(program) => program.answer(),
-            None => self.answer_of_timeline(explored.as_ref(), stake),
-        };
-        // The faults weren't explored here, and may reach more.
-        if let Some(explored) = explored.as_ref().filter(|_| faults.is_empty()) {
-            self.warn_of_idle_proof(explored, report);
-        }
-        let findings = explored.iter().flat_map(|explored| &explored.broken);
-        let mut harms = findings.map(|finding| finding.problem.as_text());
-        let other_harm = harms.find(|harm| Some(*harm) != self.conceded);
-        if let Some(harm) = other_harm.filter(|_| answer == Answer::Safe) {
-            let message = bilingual!(
-                zh: "这个property不会被违反，可proof会出别的问题（{harm}）：要排除的是哪一个？",
-                en: "this property always holds, but the proof goes wrong in another way (`{harm}`): which of them is meant to be ruled out?",
-            );
-            report.warning((self.place)("property"), message);
-        }
-        Ok(answer)
+        Ok(tried.answer)
     }
 
-    /// A proof that never writes is safe for a trivial reason.
-    fn warn_of_idle_proof(&self, explored: &explore::Report, report: &mut Report) {
-        for line in &explored.unreached {
-            let message = bilingual!(
-                zh: "没有哪种顺序执行到这一行，所以它没有得到证明",
-                en: "no order reaches this line, so the proof says nothing about it",
-            );
-            report.once(self.in_proof(line + 1, Problem::warning(message)));
-        }
-        if explored.accepts_no_write {
-            let message = bilingual!(
-                zh: "没有任何写入被接受过，所以什么也没证明",
-                en: "no write is ever accepted, so this proves nothing",
-            );
-            report.once(self.in_proof(1, Problem::warning(message)));
-        }
-    }
-
-    fn answer_of_timeline(&self, report: Option<&explore::Report>, stake: Stake) -> Answer {
-        let Stake::Property(property) = stake else {
-            return report.map_or(Answer::Stopped, |report| report.answer);
-        };
-        if holds(&self.proof.text, &format!("expect {} violated", property.as_text())) == Ok(true) {
-            return Answer::Broken;
-        }
-        let Some(report) = report else { return Answer::Stopped };
-
-        let mut findings = report.broken.iter().chain(&report.harm).chain(&report.possible);
-        if findings.any(|finding| finding.problem == explore::Problem::Property(property)) {
-            return Answer::Broken;
-        }
-        match report.answer {
-            // The claim doesn't deny the harm that was found.
-            Answer::Broken if report.complete => Answer::Safe,
-            Answer::Broken => Answer::Stopped,
-            other => other,
+    fn placed(&self, Remark { spot, message }: Remark) -> Problem {
+        match spot {
+            Spot::Line(line) => self.in_proof(line, Problem::new(message)),
+            Spot::Field(field) => self.at(&field, message),
         }
     }
 }

@@ -33,7 +33,7 @@ pub fn check(page: &Lesson, book: &Book, report: &mut Report) {
         ));
     }
     for item in page.items().filter(|item| item.choices().is_empty()) {
-        report.problem(spot::of(&page.file, &item.id), bilingual!(
+        report.problem(page.place_of(&item.id), bilingual!(
             zh: "动手题会边做边给反馈，不能放进自测：请改成选择题，或者移到某一课里",
             en: "an exercise gives feedback while you work, so a self-test can't have it: give it choices, or move it to a lesson",
         ));

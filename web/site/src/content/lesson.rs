@@ -8,8 +8,10 @@ use crate::{
         files::{Root, name_of},
         folder::Folder,
         layout,
+        name::{is_name, twice},
         prose::{Directive, Heading, Prose},
         questions::{self, PredictFile, QuizFile},
+        quiz_blocks,
         replaced::Successors,
         spot,
         sql::{self, SqlFile, Statement},
@@ -24,10 +26,7 @@ use fencelab_lesson::{
 };
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
-use std::{
-    collections::BTreeMap,
-    path::{Path, PathBuf},
-};
+use std::{collections::BTreeMap, path::PathBuf};
 
 /// A lesson with everything that belongs to it.
 pub struct Lesson {
@@ -61,6 +60,8 @@ pub struct Lesson {
     pub covers_until: BTreeMap<String, String>,
     /// Its quizzes, by name.
     pub quizzes: BTreeMap<String, Quiz>,
+    /// Where its prose has the quizzes, questions and options that are in code blocks.
+    block_places: BTreeMap<String, String>,
     /// Which of its questions have replaced which.
     pub successors: Successors,
     /// The ids of levels that it no longer shows, for attempts that began with them.
@@ -111,7 +112,8 @@ impl Lesson {
             return false;
         };
         let old_marks = self.prose(lang).marks().iter().map(|mark| &mark.asked);
-        if !old_marks.eq(new.marks().iter().map(|mark| &mark.asked)) {
+        let has_blocks = !self.block_places.is_empty() || !new.quizzes.is_empty();
+        if has_blocks || !old_marks.eq(new.marks().iter().map(|mark| &mark.asked)) {
             return false;
         }
         new.name_sections(&self.former_sections);
@@ -139,6 +141,21 @@ impl Lesson {
         self.quizzes.values().flat_map(|quiz| &quiz.items)
     }
 
+    /// Whether the quiz or the question with this id is from a code block. Those were proved when they were read.
+    pub fn is_in_block(&self, id: &str) -> bool {
+        self.block_places.contains_key(id)
+    }
+
+    /// Its questions in `lesson.toml`.
+    pub fn items_of_toml(&self) -> impl Iterator<Item = &Question> {
+        self.items().filter(|item| !self.is_in_block(&item.id))
+    }
+
+    /// The file and line of `QUESTION` or `QUESTION/OPTION`.
+    pub fn place_of(&self, path: &str) -> String {
+        self.block_places.get(path).cloned().unwrap_or_else(|| spot::of(&self.file, path))
+    }
+
     pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Question> {
         self.quizzes.values_mut().flat_map(|quiz| &mut quiz.items)
     }
@@ -162,7 +179,7 @@ impl Lesson {
             }
             if let Kind::Claim(claim) = &mut item.kind {
                 claim.figure.iter_mut().for_each(qualify);
-                claim.fix.iter_mut().for_each(|fix| qualify(&mut fix.figure));
+                claim.fix.iter_mut().flat_map(|fix| &mut fix.figure).for_each(qualify);
             }
         }
     }
@@ -212,60 +229,6 @@ impl Lesson {
             .map(|setup| figure::complete(text, setup))
             .map_err(|why| why.at(spot::of(&self.file, table)))
     }
-
-    /// The figures and questions that have a page for frames, by the name of that page.
-    ///
-    /// # Errors
-    /// When two of them have the same name.
-    pub fn embeds(&self) -> Result<BTreeMap<String, Embed<'_>>, Problem> {
-        let figures = self.timelines.iter().map(|(name, text)| (name.clone(), Embed::Figure(text)));
-        let mut all: BTreeMap<_, _> = figures.collect();
-        // A prediction's timeline may have the same name.
-        let predictions = self.predictions.iter().map(|(id, item)| {
-            (format!("predict-{}", item.id), self.embedded_predictions.get(id).unwrap_or(item))
-        });
-        let questions = self.items().map(|item| (item.id.clone(), item));
-        for (name, item) in predictions.chain(questions) {
-            if all.insert(name.clone(), Embed::Question(item)).is_some() {
-                return Err(Problem::new(bilingual!(
-                    zh: "时间线和题目都叫“{name}”：给其中一个改名",
-                    en: "`{name}` is a timeline and a question: give one of them another name",
-                ))
-                .at(spot::of(&self.file, &name)));
-            }
-        }
-
-        // A case has a page of its own, so that a published figure keeps its size when it gets steps.
-        let cases =
-            Lang::ALL.into_iter().flat_map(|lang| self.cases(lang)).map(|(figure, _)| figure);
-        for figure in cases.chain(self.connections.keys()) {
-            let name = case_page(figure);
-            if let Some(Embed::Figure(_) | Embed::Question(_)) =
-                all.insert(name.clone(), Embed::Case(figure))
-            {
-                return Err(Problem::new(bilingual!(
-                    zh: "“{name}”是案例“{figure}”的网址：请换一个名字",
-                    en: "`{name}` is the address of the case `{figure}`: choose another name",
-                ))
-                .at(spot::of(&self.file, &name)));
-            }
-        }
-        Ok(all)
-    }
-}
-
-/// What a frame in another site can show of a lesson.
-pub enum Embed<'a> {
-    /// The figure of a timeline with this text.
-    Figure(&'a str),
-    /// The timeline or the connections with this name, and their steps.
-    Case(&'a str),
-    Question(&'a Question),
-}
-
-/// The name of the page that shows a figure with its steps in a frame.
-pub fn case_page(figure: &str) -> String {
-    format!("case-{figure}")
 }
 
 /// The folder of the front page.
@@ -457,6 +420,8 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
             read_prose(path, file.title.in_lang(lang), lang, root, &mut attachments)?;
         prose[lang as usize].name_sections(&file.former_sections);
     }
+    let blocks = quiz_blocks::read(&id, &mut prose, langs)?;
+    let block_places = blocks.add_to(&mut quizzes)?;
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
     Ok(Lesson {
         id,
@@ -474,6 +439,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         embedded_predictions,
         covers_until,
         quizzes,
+        block_places,
         successors,
         former_levels: file.former_levels,
         former_stars: file.former_stars,
@@ -499,28 +465,4 @@ fn read_prose(
     let mut prose = Prose::parse(file.clone(), &root.text(&file)?, title, lang);
     attach(&mut prose, file.parent().unwrap_or(&file), attachments)?;
     Ok(prose)
-}
-
-/// Longer names aren't possible everywhere.
-const NAME_MAX: usize = 60;
-
-/// Checks a name that becomes part of an address and of a file's name.
-pub fn is_name(file: &Path, name: &str) -> Result<(), Problem> {
-    let is_good = |it: char| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-';
-    if (1..=NAME_MAX).contains(&name.len()) && name.chars().all(is_good) {
-        return Ok(());
-    }
-    Err(Problem::new(bilingual!(
-        zh: "“{name}”会出现在网址里：只能用小写字母、数字和连字符，最多{NAME_MAX}个",
-        en: "`{name}` becomes part of an address: use small letters, digits and hyphens, {NAME_MAX} at most",
-    ))
-    .at(spot::of(file, name)))
-}
-
-pub fn twice(file: &Path, name: &str) -> Problem {
-    Problem::new(bilingual!(
-        zh: "“{name}”出现了两次：给其中一个换个id",
-        en: "`{name}` is there twice: choose another id for one of them",
-    ))
-    .at(spot::of(file, name))
 }

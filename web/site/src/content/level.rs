@@ -4,8 +4,9 @@ use crate::{
     content::{
         challenge::{Challenge, ChallengeFile},
         files::Root,
-        lesson::{Lesson, is_name, twice},
+        lesson::Lesson,
         memo::Memo,
+        name::{is_name, twice},
         spot,
     },
     problem::Problem,

@@ -9,11 +9,14 @@ mod front_matter;
 pub mod html;
 mod marks;
 mod nesting;
+mod quizzes;
 mod sentences;
 pub mod slips;
 mod steps;
 mod tokens;
 mod urls;
+
+pub use quizzes::QuizSource;
 
 use crate::{content::facts, problem::Problem};
 use fencelab::wording::Lang;
@@ -32,6 +35,8 @@ pub struct Prose {
     /// In their texts, a placeholder stands for each fact: [`Self::filled`] replaces it.
     pub blocks: Vec<Block>,
     pub headings: Vec<Heading>,
+    /// Its `fencelab-quiz` blocks. Among the blocks, each is a `{{quiz …}}`.
+    pub quizzes: Vec<QuizSource>,
     /// Every `{{…}}` outside of code and comments.
     marks: Vec<Mark>,
     /// Formulas and other tools' templates, as they were typed.
@@ -132,6 +137,7 @@ impl Prose {
         let lines = marks::replace(text, &mut prose);
         blocks::read(&lines, title, lang, &mut prose);
         steps::read(&mut prose);
+        quizzes::take(&mut prose);
         prose
     }
 

@@ -3,6 +3,7 @@
 use crate::{
     content::{
         book::{Author, Book},
+        embed::Embed,
         guide::Guide,
         lesson::Lesson,
         shelf,
@@ -28,7 +29,7 @@ use crate::{
 use fencelab::wording::Lang;
 use maud::{Markup, html};
 use serde_json::json;
-use std::path::PathBuf;
+use std::{collections::BTreeMap, path::PathBuf};
 
 /// What a site is built from, besides its lessons.
 pub struct Plan {
@@ -106,7 +107,7 @@ impl<'a> Catalog<'a> {
         ];
         for (name, bytes) in bundle.files(site.live) {
             if name == EMBED_SCRIPT {
-                files.push(File::new(name, move || Ok(with_languages(bytes, &site.langs))));
+                files.push(File::new(name, move || embed_script(bytes, book)));
             } else {
                 files.push(File::new(name, move || Ok(bytes)));
             }
@@ -145,10 +146,17 @@ impl<'a> Catalog<'a> {
 /// What other sites load to show our figures.
 const EMBED_SCRIPT: &str = "embed.js";
 
-/// Tells that script which languages the site has. The block keeps the name out of the other site's scope.
-fn with_languages(script: &[u8], langs: &[Lang]) -> Vec<u8> {
-    let start = format!("{{const SITE_LANGS={};\n", serde_json::json!(langs));
-    [start.as_bytes(), script, b"}\n"].concat()
+/// Tells that script which languages and parts the site has. The block keeps the names out of the other site's scope.
+fn embed_script(script: &[u8], book: &Book) -> Result<Vec<u8>, Problem> {
+    let mut parts = BTreeMap::new();
+    for (_, lesson) in book.prose() {
+        parts.insert(lesson.id.as_str(), Vec::from_iter(lesson.embeds()?.into_keys()));
+    }
+    if !book.levels.is_empty() {
+        parts.insert("levels", book.levels.iter().map(|filed| filed.id().to_owned()).collect());
+    }
+    let start = format!("{{const SITE_LANGS={},SITE_PARTS={};\n", json!(book.langs), json!(parts));
+    Ok([start.as_bytes(), script, b"}\n"].concat())
 }
 
 fn class_of(lesson: &Lesson) -> &'static str {
@@ -249,10 +257,11 @@ impl<'a> Lister<'a> {
     fn embed(
         &mut self,
         path: &str,
+        class: &'static str,
         about: About<'_>,
         body: impl Fn() -> Result<Markup, Problem> + 'a,
     ) {
-        let frame = self.frame(&format!("embed/{path}"), "embed", about);
+        let frame = self.frame(&format!("embed/{path}"), class, about);
         self.framed(Frame { is_alone: true, ..frame }, body);
     }
 
@@ -317,11 +326,13 @@ impl<'a> Lister<'a> {
         for (path, lesson) in book.prose() {
             for (name, part) in lesson.embeds()? {
                 let (embed_path, path) = (format!("{}/{name}/", lesson.id), path.clone());
+                let is_self_test = lesson.is_self_test && matches!(part, Embed::Quiz(_));
+                let class = if is_self_test { "embed quiz-page" } else { "embed" };
                 let body = move || embed::part(lesson, &path, &name, &part, book, lang);
-                self.embed(&embed_path, self.about(lesson), body);
+                self.embed(&embed_path, class, self.about(lesson), body);
             }
         }
-        self.embed("", ("", ""), move || Ok(embed::own(lang, site.has_lab)));
+        self.embed("", "embed", ("", ""), move || Ok(embed::own(lang, site.has_lab)));
         Ok(())
     }
 
@@ -337,7 +348,7 @@ impl<'a> Lister<'a> {
         for filed in &book.levels {
             let about = (filed.title().in_lang(lang), filed.story().in_lang(lang));
             self.page(&filed.path(), "level", about, move || level_pages::page(filed, book, lang));
-            self.embed(&filed.path(), about, move || embed::level(filed, book, lang));
+            self.embed(&filed.path(), "embed", about, move || embed::level(filed, book, lang));
         }
     }
 

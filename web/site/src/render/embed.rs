@@ -1,13 +1,9 @@
-//! Pages for frames in other sites: one figure or one question each, and one for a timeline from a link.
+//! Pages for frames in other sites: one figure, question or quiz each, and one for a timeline from a link.
 
 use crate::{
-    content::{
-        book::Book,
-        lesson::{Embed, Lesson},
-        level::Filed,
-    },
+    content::{book::Book, embed::Embed, lesson::Lesson, level::Filed},
     problem::Problem,
-    render::{connections, island, steps},
+    render::{connections, island, island_data, package::Attempts, steps},
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_diagram::controls::Setup;
@@ -26,6 +22,9 @@ pub fn part(
     book: &Book,
     lang: Lang,
 ) -> Result<Markup, Problem> {
+    // What a class takes from a lesson has a name like `02-timeline/seed`, so its page is one folder deeper.
+    let root = "../".repeat(3 + name.matches('/').count());
+    let folder = format!("{root}{path}");
     let part = match embed {
         Embed::Figure(text) => {
             let setup = lesson.embedded_setup(name, text, lang)?;
@@ -33,10 +32,13 @@ pub fn part(
         }
         Embed::Case(figure) => case(lesson, figure, lang)?,
         Embed::Question(item) => island::question(lesson, item, book, lang)?,
+        Embed::Quiz(quiz) => html! {
+            (island::quiz_from(&folder, lesson, quiz, book, lang)?)
+            (island_data::spare_beside(quiz, lesson, &folder))
+            @if lesson.is_self_test { div hidden data-attempts=(Attempts::First.as_text()) {} }
+        },
     };
-    // What a class takes from a lesson has a name like `02-timeline/seed`, so its page is one folder deeper.
-    let root = "../".repeat(3 + name.matches('/').count());
-    let from = back(&format!("{root}{path}"), lesson.title.in_lang(lang));
+    let from = back(&folder, lesson.title.in_lang(lang));
     Ok(html! { (part) (from) })
 }
 

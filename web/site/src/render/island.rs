@@ -108,7 +108,19 @@ pub fn lab(text: &str, cases: Vec<Case>, lang: Lang) -> Result<Markup, Problem> 
 /// A quiz. Its data is in a separate file, fetched when the quiz wakes up: in the page, it would
 /// make many lessons larger than what a connection delivers at once.
 pub fn quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> Result<Markup, Problem> {
-    asked(island_data::of_quiz(lesson, quiz, book, lang), &DataFile::Quiz(quiz))
+    quiz_from("", lesson, quiz, book, lang)
+}
+
+/// The same on another page. `folder` leads from there to the lesson's.
+pub fn quiz_from(
+    folder: &str,
+    lesson: &Lesson,
+    quiz: &Quiz,
+    book: &Book,
+    lang: Lang,
+) -> Result<Markup, Problem> {
+    let src = format!("{folder}{}", DataFile::Quiz(quiz).name());
+    asked(island_data::of_quiz(lesson, quiz, book, lang), &src)
 }
 
 /// A question that is asked before its timeline is run. The figure that answers it takes its steps from the list, which
@@ -123,17 +135,17 @@ pub fn prediction(
     let data = island_data::of_prediction(lesson, question, book, lang)?;
     Ok(html! {
         div.predict data-case[!steps.is_empty()] {
-            (asked(data, &DataFile::Prediction(question))?)
+            (asked(data, &DataFile::Prediction(question).name())?)
             @if !steps.is_empty() { (plain_list(steps)) }
         }
     })
 }
 
-fn asked(data: QuizData, file: &DataFile<'_>) -> Result<Markup, Problem> {
+fn asked(data: QuizData, src: &str) -> Result<Markup, Problem> {
     let lang = data.lang;
     let lesson = data.lesson.clone();
     Ok(html! {
-        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson) data-src=(file.name()) {
+        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson) data-src=(src) {
             (quiz_picture(data)?) (without_script(lang))
         }
     })

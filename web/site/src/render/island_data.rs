@@ -169,21 +169,8 @@ struct Spare {
 /// Lists the questions and levels that a lesson has but doesn't show. An attempt that began with an earlier version may
 /// need them (web/loader/frame/attempt-page.ts).
 pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
-    let mut spare = Vec::new();
-    for quiz in lesson.quizzes.values().filter(|quiz| !is_shown(quiz, lesson, lang)) {
-        for question in &quiz.items {
-            let src = DataFile::Quiz(quiz).name();
-            let mut asked = lesson.asked().map(|asked| &asked.id);
-            let successor =
-                asked.find(|id| lesson.successors.lineage(id).contains(&question.id.as_str()));
-            spare.push(Spare {
-                id: question.id.clone(),
-                src,
-                once: question.has_one_try(),
-                successor: successor.cloned(),
-            });
-        }
-    }
+    let others = lesson.quizzes.values().filter(|quiz| !is_shown(quiz, lesson, lang));
+    let mut spare = spare_in(others, lesson, "");
     for filed in level::former_of(lesson, &book.levels, lang) {
         let src = DataFile::Level(filed).name();
         spare.push(Spare {
@@ -193,5 +180,38 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
             successor: None,
         });
     }
+    spare_list(lesson, &spare)
+}
+
+/// The same for a page with one quiz. `folder` leads from there to the lesson's.
+pub fn spare_beside(quiz: &Quiz, lesson: &Lesson, folder: &str) -> Markup {
+    let others = lesson.quizzes.values().filter(|other| other.id != quiz.id);
+    spare_list(lesson, &spare_in(others, lesson, folder))
+}
+
+fn spare_in<'a>(
+    quizzes: impl Iterator<Item = &'a Quiz>,
+    lesson: &Lesson,
+    folder: &str,
+) -> Vec<Spare> {
+    let mut spare = Vec::new();
+    for quiz in quizzes {
+        for question in &quiz.items {
+            let mut asked = lesson.asked().map(|asked| &asked.id);
+            let is_successor = |id: &&String| {
+                **id != question.id && lesson.successors.lineage(id).contains(&question.id.as_str())
+            };
+            spare.push(Spare {
+                id: question.id.clone(),
+                src: format!("{folder}{}", DataFile::Quiz(quiz).name()),
+                once: question.has_one_try(),
+                successor: asked.find(is_successor).cloned(),
+            });
+        }
+    }
+    spare
+}
+
+fn spare_list(lesson: &Lesson, spare: &[Spare]) -> Markup {
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(json!(spare)) {} } }
 }

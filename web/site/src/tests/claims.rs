@@ -1,6 +1,6 @@
 //! An author's claims and beliefs, starting from the manual's example.
 
-use super::{built, put, scratch, told};
+use super::{built, problems_of, put, scratch};
 use serde_json::Value;
 use std::{
     fs,
@@ -56,10 +56,7 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
 }
 
 fn problems(name: &str, changes: &[(&str, &str)]) -> String {
-    let folder = lessons(name, changes);
-    let problems = told(&folder);
-    fs::remove_dir_all(folder).expect("removed");
-    problems
+    problems_of(lessons(name, changes))
 }
 
 #[test]
@@ -192,4 +189,19 @@ fn no_note_is_published_from_a_claim_or_a_belief() {
 
     let found = problems("unclosed", &[("price.\"\nproof", "price. <!-- SECRET\"\nproof")]);
     assert!(found.contains("lesson.toml:17: warning: this comment never ends"), "{found}");
+}
+
+#[test]
+fn without_a_figure_the_proof_is_the_picture() {
+    let no_figure = ("figure = \"renewed\"\nexplain", "explain");
+    let foreign = "proof = 'delete.tl'\nproperty = 'foreign-release'";
+    for (proof, shown) in [(PROOF, "pause 15s"), (foreign, "release unchecked")] {
+        let changes = [no_figure, (PROOF, proof)];
+        assert_eq!(problems("pictured", &changes), "");
+        let data = quiz_data(&lessons("pictured", &changes));
+        let timeline = data["quiz"]["items"][0]["claim"]["picture"]["timeline"].to_string();
+        assert!(timeline.contains(shown) && !timeline.contains("worker"), "{timeline}");
+    }
+    let sql = problems("pictured", &[no_figure, (PROOF, "proof = 'oversold.sql'")]);
+    assert!(sql.contains("no picture follows the answer"), "{sql}");
 }

@@ -1,6 +1,6 @@
 //! An author's fix of a wrong claim, starting from the manual's example.
 
-use super::{built, claims::manual, put, scratch, told};
+use super::{built, claims::manual, problems_of, put, scratch};
 use serde_json::Value;
 use std::{
     fs,
@@ -92,10 +92,7 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
 }
 
 fn problems(name: &str, changes: &[(&str, &str)]) -> String {
-    let folder = lessons(name, changes);
-    let problems = told(&folder);
-    fs::remove_dir_all(folder).expect("removed");
-    problems
+    problems_of(lessons(name, changes))
 }
 
 fn proved_by(with: &str, without: &str) -> String {
@@ -182,7 +179,7 @@ fn a_right_claim_has_no_fix() {
     let file = folder.join("lessons/01-first/lesson.toml");
     let text = fs::read_to_string(&file).expect("it's there");
     put(&file, text.replace("\"no\"", "\"yes\"").replace("proof = \"renewed.tl\"", PROOF));
-    assert!(told(&folder).contains("the colleague is right, so there's nothing to fix"));
+    assert!(problems_of(folder).contains("the colleague is right, so there's nothing to fix"));
 }
 
 fn fix_on_page(folder: &Path) -> (Value, Value) {

@@ -15,7 +15,9 @@ use yew::prelude::*;
 pub use data::{QuizData, SelfTestData};
 pub use kinds::{
     Draft, Graded, Host, QuestionProps, QuestionView, QuizContext, Timeline, question_svg,
+    words::{title, verdict},
 };
+pub use modes::{QuestionList, announce_from, first_open};
 
 /// A quiz. The screen shows one question at a time, and paper all of them.
 #[component]

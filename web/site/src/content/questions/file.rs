@@ -9,11 +9,12 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
+use fencelab_block::proof::{Trial, picture_of_claim};
 use fencelab_lesson::{
     Words, bilingual,
     question::{
         Change, ChangeKind, Choose, ChooseKind, Claim, Controls, Dragged, Kind, Offer, Order,
-        Proof, Question, Step, plan,
+        Proof, ProofPicture, Question, Step, plan,
     },
 };
 use serde::Deserialize;
@@ -119,6 +120,7 @@ impl QuestionFile {
             stem: self.stem,
             explain: self.explain,
             is_retired: self.retired || self.replaced_by.is_some(),
+            formatted: Vec::new(),
             kind,
         })
     }
@@ -245,6 +247,7 @@ impl QuestionFile {
             colours: highlight::of_listings(listings.map(|listing| (listing, language.as_str()))),
             code,
             is_pseudocode: !(proof.is_sql && has_run),
+            picture: if self.figure.is_none() { picture_of(&proof) } else { None },
             figure: self.figure.take(),
             fix: None,
             proof,
@@ -292,4 +295,13 @@ impl QuestionFile {
             hint: self.hint.take().unwrap_or_default(),
         }
     }
+}
+
+/// `None` also for a proof with a mistake, which the check reports.
+fn picture_of(proof: &Proof) -> Option<ProofPicture> {
+    static FOUND: Memo<Option<ProofPicture>> = Memo::new();
+    if proof.is_sql {
+        return None;
+    }
+    FOUND.get(proof, || picture_of_claim(proof, &Trial::of_file(proof).run().ok()?))
 }

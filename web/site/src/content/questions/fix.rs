@@ -5,6 +5,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{program::Document, wording::Lang};
+use fencelab_block::proof::picture_of_fix;
 use fencelab_lesson::{
     Words,
     level::whole_diff,
@@ -14,7 +15,7 @@ use serde::Deserialize;
 use std::path::Path;
 
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields, expecting = "a table with `code`, `promise`, `proof` and `figure`")]
+#[serde(deny_unknown_fields, expecting = "a table with `code`, `promise` and `proof`")]
 pub struct FixFile {
     code: Words,
     promise: Words,
@@ -27,7 +28,7 @@ pub struct FixFile {
     short_pauses: Option<bool>,
     #[serde(default)]
     faults: Vec<String>,
-    figure: String,
+    figure: Option<String>,
 }
 
 /// A proof's file, without any assumptions.
@@ -62,6 +63,8 @@ impl FixFile {
             }
         }
 
+        let needs_picture = self.figure.is_none() && !evidence.with.is_sql;
+        let picture = needs_picture.then(|| picture_of_fix(&evidence, claim.picture.as_ref()));
         let patch = |lang| whole_diff(claim.code.in_lang(lang), self.code.in_lang(lang));
         claim.fix = Some(Box::new(Fix {
             patch: Words::of(patch),
@@ -71,6 +74,7 @@ impl FixFile {
             limit: self.limit,
             link: self.link,
             figure: self.figure,
+            picture,
             evidence,
         }));
         Ok(())

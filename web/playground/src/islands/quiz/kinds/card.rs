@@ -1,7 +1,12 @@
 //! The card of an answer: the question's code, the picture in which it fails, and behind one switch, the same with its fix.
 //! A lesson's quiz, a self-test's result and the review all show it.
 
-use super::{claim, feedback, options, picture::Picture, props::QuestionProps, words::Words};
+use super::{
+    claim, feedback, options,
+    picture::{Picture, Source},
+    props::QuestionProps,
+    words::Words,
+};
 use crate::ui::{spans::with_code, translatable::translatable};
 use fencelab_lesson::question::{Answer, Claim, Fix, Kind};
 use yew::prelude::*;
@@ -20,7 +25,7 @@ pub struct CardProps {
 enum Remedy<'a> {
     Fix(&'a Claim<String>, &'a Fix<String>),
     /// A right claim's own code and figure, where the reader's option has shown something else.
-    Colleague(&'a Claim<String>, &'a str),
+    Colleague(&'a Claim<String>, Source<'a>),
 }
 
 impl<'a> Remedy<'a> {
@@ -29,8 +34,8 @@ impl<'a> Remedy<'a> {
         if let Some(fix) = &claim.fix {
             return Some(Self::Fix(claim, fix));
         }
-        let figure = claim.figure.as_ref()?;
-        (claim.is_true() && !picture?.is_figure(figure)).then_some(Self::Colleague(claim, figure))
+        let own = Source::of_claim(claim)?;
+        (claim.is_true() && picture?.source != own).then_some(Self::Colleague(claim, own))
     }
 }
 
@@ -39,11 +44,6 @@ fn claim_of(props: &QuestionProps) -> Option<&Claim<String>> {
         Kind::Claim(claim) => Some(claim),
         Kind::Choose(_) | Kind::Change(_) | Kind::Order(_) => None,
     }
-}
-
-fn is_wrong(props: &QuestionProps, answer: &Answer) -> bool {
-    let question = props.question();
-    question.chosen(answer).is_some_and(|choice| !question.is_right(choice))
 }
 
 /// The words that open the card of this answer.
@@ -70,17 +70,17 @@ pub fn Card(CardProps { question: props, answer, reminder }: &CardProps) -> Html
     let remedy = Remedy::of(props, picture.as_ref());
     let fails = picture.as_ref().is_some_and(|picture| picture.fails(props));
     // A wrong option's feedback describes the failing picture, so it leaves with that side.
-    let has_explanation = reminder.is_some() || is_wrong(props, answer);
+    let has_explanation = reminder.is_some() || props.question().wrong_choice(answer).is_some();
 
     let remedy_side = remedy.filter(|_| *has_shown_remedy.borrow()).map(|remedy| match remedy {
         Remedy::Fix(claim, fix) => fixed(props, claim, fix, answer),
-        Remedy::Colleague(claim, figure) => colleagues(props, claim, figure, answer),
+        Remedy::Colleague(claim, own) => colleagues(props, claim, own, answer),
     });
     translatable(html! {
         <div class="fl-card">
             { remedy.map(|remedy| switch(props, remedy, fails, &shows_remedy)) }
             <div class="fl-card-side" hidden={*shows_remedy}>
-                if has_explanation { { feedback::paragraph(feedback::explanation(props, answer)) } }
+                if has_explanation { { feedback::paragraph(props, feedback::explanation(props, answer)) } }
                 { listing(props, remedy) }
                 <div class="fl-alive">{ picture.and_then(|picture| picture.view(props)) }</div>
                 { answers(props, answer, reminder.clone()) }
@@ -123,15 +123,14 @@ fn listing(props: &QuestionProps, remedy: Option<Remedy<'_>>) -> Option<Html> {
 /// What the reader has said, and the right option. Below a question, only what isn't there already.
 fn answers(props: &QuestionProps, answer: &Answer, reminder: Option<Html>) -> Html {
     let is_alone = reminder.is_some();
-    let chosen = props.question().chosen(answer);
-    let is_wrong = is_wrong(props, answer);
+    let wrong = props.question().wrong_choice(answer);
     html! {
         <div class="fl-card-answers">
             { reminder }
-            if let Some(choice) = chosen.filter(|_| is_alone && is_wrong) {
+            if let Some(choice) = wrong.filter(|_| is_alone) {
                 <p class="fl-small-print">{ props.words().you_chose }{ "“" }{ options::text(props, choice) }{ "”" }</p>
             }
-            if is_alone || is_wrong { { feedback::key(props) } }
+            if is_alone || wrong.is_some() { { feedback::key(props) } }
         </div>
     }
 }
@@ -160,6 +159,7 @@ pub fn direction(label: &str, sentence: &str) -> Option<Html> {
 
 fn fixed(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>, answer: &Answer) -> Html {
     let name = format!("{}.fixed", props.question().id);
+    let promise = fix.promise.replace('`', "");
     let href = fix.link.as_ref().and_then(|link| {
         if link.starts_with("https://") {
             Some(link.clone())
@@ -170,8 +170,8 @@ fn fixed(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>, answer
     html! {
         <>
             { claim::patch(props, claim, fix) }
-            <div class="fl-alive">{ props.quiz.host.figure(&fix.figure, &name, &fix.promise.replace('`', "")) }</div>
-            if !fix.limit.is_empty() { <p>{ props.words().limit }{ with_code(&fix.limit) }</p> }
+            <div class="fl-alive">{ Source::of_fix(fix).and_then(|own| own.view(props, &name, &promise)) }</div>
+            if !fix.limit.is_empty() { <p>{ props.words().limit }{ props.text(&fix.limit) }</p> }
             if let Some(href) = href {
                 <p class="fl-read-why"><a {href}>{ props.words().tested_code }</a></p>
             } else {
@@ -181,11 +181,16 @@ fn fixed(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>, answer
     }
 }
 
-fn colleagues(props: &QuestionProps, claim: &Claim<String>, figure: &str, answer: &Answer) -> Html {
+fn colleagues(
+    props: &QuestionProps,
+    claim: &Claim<String>,
+    own: Source<'_>,
+    answer: &Answer,
+) -> Html {
     html! {
         <>
             { claim::code(props, claim) }
-            <div class="fl-alive">{ props.quiz.host.figure(figure, &props.picture_name(), "") }</div>
+            <div class="fl-alive">{ own.view(props, &props.picture_name(), "") }</div>
             { advice(props, answer) }
             { feedback::link(props, answer) }
         </>

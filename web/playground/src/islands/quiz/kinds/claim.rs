@@ -1,7 +1,7 @@
 //! A colleague's claim: the code, and what the colleague says about it.
 
-use super::props::QuestionProps;
-use crate::ui::{listing, spans::with_code};
+use super::{props::QuestionProps, words};
+use crate::ui::listing;
 use fencelab_lesson::question::{Choice, Claim, Fix};
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ pub(super) fn view(props: &QuestionProps, claim: &Claim<String>) -> Html {
     html! {
         <>
             { code(props, claim) }
-            <p class="fl-says" id={says_id(props)}>{ with_code(&format!("“{}”", claim.says)) }</p>
+            <p class="fl-says" id={says_id(props)}>{ props.quoted(&claim.says) }</p>
         </>
     }
 }
@@ -18,8 +18,8 @@ pub(super) fn view(props: &QuestionProps, claim: &Claim<String>) -> Html {
 /// The listing, if there is one.
 pub(super) fn code(props: &QuestionProps, claim: &Claim<String>) -> Html {
     // Without `..`, so that a new field has to find its place in this file.
-    let Claim { code, colours, is_pseudocode, says: _, figure: _, fix: _, proof: _, options: _ } =
-        claim;
+    #[rustfmt::skip]
+    let Claim { code, colours, is_pseudocode, says: _, figure: _, picture: _, fix: _, proof: _, options: _ } = claim;
     html! { if !code.is_empty() { { framed(props, *is_pseudocode, listing::whole(code, colours)) } } }
 }
 
@@ -40,7 +40,7 @@ pub(super) fn verdict(
     choice: &Choice<String>,
 ) -> Html {
     let agrees = claim.option(choice).is_some_and(|option| option.agrees);
-    html! { <b>{ if agrees { props.words().yes } else { props.words().no } }</b> }
+    html! { <b>{ words::verdict(agrees, props.quiz.lang) }</b> }
 }
 
 /// The id of the element with the colleague's words.

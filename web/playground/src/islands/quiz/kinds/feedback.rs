@@ -39,8 +39,8 @@ pub(super) fn reason(props: &QuestionProps, answer: &Answer) -> Html {
                             { props.words().points_to }<strong>{ with_code(&format!("“{belief}”")) }</strong>
                         </p>
                     }
-                    if !is_on_card { { paragraph(reason) } }
-                    if is_right && !is_prediction { { paragraph(&question.explain) } }
+                    if !is_on_card { { paragraph(props, reason) } }
+                    if is_right && !is_prediction { { paragraph(props, &question.explain) } }
                 </>
             }
         }
@@ -71,8 +71,7 @@ pub(super) fn key(props: &QuestionProps) -> Option<Html> {
 /// One explanation of an answer: why it's wrong, or else why the right one is right.
 pub(super) fn explanation<'a>(props: &'a QuestionProps, answer: &Answer) -> &'a str {
     let question = props.question();
-    let wrong = question.chosen(answer).filter(|choice| !question.is_right(choice));
-    let Some(choice) = wrong else { return &question.explain };
+    let Some(choice) = question.wrong_choice(answer) else { return &question.explain };
     let of_belief = props.belief_of(choice).map_or("", |belief| &belief.answer);
     [&choice.feedback, of_belief]
         .into_iter()
@@ -86,7 +85,7 @@ pub fn solution(props: &QuestionProps) -> Html {
     html! {
         <div class="fl-solution">
             { key(props) }
-            { paragraph(&question.explain) }
+            { paragraph(props, &question.explain) }
         </div>
     }
 }
@@ -107,8 +106,8 @@ fn picture_and_link(props: &QuestionProps, answer: &Answer, is_stored: bool) -> 
     }
 }
 
-pub fn paragraph(text: &str) -> Option<Html> {
-    (!text.is_empty()).then(|| html! { <p>{ with_code(text) }</p> })
+pub(super) fn paragraph(props: &QuestionProps, text: &str) -> Option<Html> {
+    (!text.is_empty()).then(|| html! { <p>{ props.text(text) }</p> })
 }
 
 /// That of a prediction plays on from the question's picture, unless the answer `is_stored` from an earlier visit.

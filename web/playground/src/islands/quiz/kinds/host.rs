@@ -1,6 +1,7 @@
 //! What a question asks of the page around it.
 
 use fencelab::sim::EventId;
+use fencelab_diagram::controls::{NOTHING, Setup};
 use fencelab_lesson::{
     question::{Answer, Question},
     record::KeptText,
@@ -21,6 +22,28 @@ pub struct Timeline<'a> {
     pub deciding: Option<EventId>,
     /// Whether the reader has asked to edit it.
     pub opens_editor: bool,
+    /// Its headline, unless that's empty.
+    pub promise: &'a str,
+}
+
+impl<'a> Timeline<'a> {
+    pub(super) fn new(name: &'a str, text: &'a str, names: &'a [(String, String)]) -> Self {
+        Self { name, text, names, deciding: None, opens_editor: false, promise: "" }
+    }
+
+    /// A figure's setup, with this timeline's promise. That was checked only for this text, so nothing can change it.
+    #[must_use]
+    pub fn applied_to(&self, setup: Setup) -> Setup {
+        if self.promise.is_empty() {
+            return setup;
+        }
+        Setup {
+            promise: self.promise.to_owned(),
+            handle: Some(NOTHING),
+            accepts: Some(Vec::new()),
+            ..setup
+        }
+    }
 }
 
 /// An answer that counts.

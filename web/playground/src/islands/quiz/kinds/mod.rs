@@ -19,7 +19,7 @@ pub use choose::question_svg;
 pub use host::{Draft, Graded, Host, Timeline};
 pub use props::{QuestionProps, QuizContext};
 
-use crate::ui::{spans::with_code, translatable::translatable};
+use crate::ui::translatable::translatable;
 use card::Card;
 use change::Exercise;
 use checking::{AnswerState, CheckedParts};
@@ -81,21 +81,10 @@ pub fn form(props: &QuestionProps, answer: &Answer, is_checked: bool, to_answer:
         <form class={classes!("fl-question", (!props.is_current).then_some("fl-other-question"))} {onsubmit}
             data-guessed={(is_checked && question.is_prediction()).then_some("")} data-chosen={result}
             data-item={question.id.clone()} data-kind={question.published_kind()}>
-            <@{props.quiz.heading} class="fl-title">{ title(props) }</@>
-            <p class="fl-stem" id={props.stem_id()}>{ with_code(&question.stem) }</p>
+            <@{props.quiz.heading} class="fl-title">{ words::title(&props.quiz.questions, props.place, props.quiz.lang) }</@>
+            <p class="fl-stem" id={props.stem_id()}>{ props.text(&question.stem) }</p>
             <div class="fl-facts">{ facts.unwrap_or_else(|| html! { <span /> }) }</div>
             { to_answer }
         </form>
-    }
-}
-
-fn title(props: &QuestionProps) -> String {
-    let number = props.place + 1;
-    let count = props.quiz.questions.len();
-    match props.question().kind {
-        Kind::Claim(_) => words::claim_title(number, count, props.quiz.lang),
-        _ if props.question().is_prediction() => props.words().predict.to_owned(),
-        _ if count == 1 => props.words().question.to_owned(),
-        _ => words::question_number(number, count, props.quiz.lang),
     }
 }

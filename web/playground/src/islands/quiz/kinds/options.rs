@@ -1,7 +1,7 @@
 //! The options to choose from. Once one is checked, it says whether it's right, and the style sheet hides the others.
 
 use super::{choose, claim, props::QuestionProps};
-use crate::ui::{list::each, spans::with_code};
+use crate::ui::list::each;
 use fencelab_lesson::question::{Answer, Choice, Kind, Question};
 use yew::prelude::*;
 
@@ -45,9 +45,9 @@ pub fn view(
 pub fn text(props: &QuestionProps, choice: &Choice<String>) -> Html {
     match &props.question().kind {
         Kind::Claim(own) => {
-            html! { <>{ claim::verdict(props, own, choice) }{ with_code(&choice.text) }</> }
+            html! { <>{ claim::verdict(props, own, choice) }{ props.text(&choice.text) }</> }
         }
-        _ => with_code(&choice.text),
+        _ => props.text(&choice.text),
     }
 }
 

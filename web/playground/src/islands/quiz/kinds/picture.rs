@@ -4,23 +4,51 @@ use super::{host::Timeline, props::QuestionProps};
 use fencelab::sim::EventId;
 use fencelab_lesson::{
     goes_wrong,
-    question::{Answer, Kind},
+    question::{Answer, Claim, Fix, Kind, ProofPicture},
 };
 use yew::prelude::*;
 
 /// The picture of an answer.
 pub struct Picture<'a> {
-    source: Source<'a>,
+    pub source: Source<'a>,
     /// A reader's edits are stored under this name.
     name: String,
 }
 
+/// Where a picture comes from.
 #[derive(Clone, Copy, PartialEq)]
-enum Source<'a> {
+pub enum Source<'a> {
     /// The name of one of the page's figures.
     Figure(&'a str),
     /// The text of a timeline.
     Timeline(&'a str),
+    /// An order of a proof.
+    Proof(&'a ProofPicture<String>),
+}
+
+impl<'a> Source<'a> {
+    /// The claim's own picture.
+    pub fn of_claim(claim: &'a Claim<String>) -> Option<Self> {
+        claim.figure.as_deref().map(Self::Figure).or(claim.picture.as_ref().map(Self::Proof))
+    }
+
+    pub fn of_fix(fix: &'a Fix<String>) -> Option<Self> {
+        fix.figure.as_deref().map(Self::Figure).or(fix.picture.as_ref().map(Self::Proof))
+    }
+
+    /// A reader's edits are stored under `name`. A `promise` that isn't empty is the headline.
+    pub fn view(self, props: &QuestionProps, name: &str, promise: &str) -> Option<Html> {
+        match self {
+            Self::Figure(figure) => props.quiz.host.figure(figure, name, promise),
+            Self::Timeline(text) => Some(timeline(props, name, text, None)),
+            Self::Proof(ProofPicture { timeline, .. }) => Some(
+                props
+                    .quiz
+                    .host
+                    .timeline(Timeline { promise, ..Timeline::new(name, timeline, &[]) }),
+            ),
+        }
+    }
 }
 
 impl<'a> Picture<'a> {
@@ -39,7 +67,14 @@ impl<'a> Picture<'a> {
             Kind::Choose(choose) => timeline(&choose.option(choice)?.refute)
                 .or_else(of_belief)
                 .or_else(|| timeline(&choose.timeline)),
-            Kind::Claim(claim) => of_belief().or_else(|| figure(&claim.figure)),
+            Kind::Claim(claim) => {
+                let of_proof = claim.picture.as_ref();
+                let first = of_proof.filter(|picture| picture.comes_first).map(Source::Proof);
+                first
+                    .or_else(of_belief)
+                    .or_else(|| figure(&claim.figure))
+                    .or(of_proof.map(Source::Proof))
+            }
             Kind::Change(_) | Kind::Order(_) => None,
         })?;
         let name = if question.is_right(choice) {
@@ -50,34 +85,27 @@ impl<'a> Picture<'a> {
         Some(Self { source, name })
     }
 
-    /// Whether it's the figure with this name.
-    pub fn is_figure(&self, name: &str) -> bool {
-        self.source == Source::Figure(name)
-    }
-
     /// Whether something goes wrong in it. A right claim's own figure may have a risk that the claim isn't about.
     pub fn fails(&self, props: &QuestionProps) -> bool {
         if let Kind::Claim(claim) = &props.question().kind
             && claim.is_true()
-            && claim.figure.as_ref().is_some_and(|figure| self.is_figure(figure))
+            && Source::of_claim(claim) == Some(self.source)
         {
             return false;
         }
         match self.source {
             Source::Figure(figure) => props.quiz.host.fails(figure) == Some(true),
             Source::Timeline(text) => goes_wrong(text),
+            Source::Proof(_) => true,
         }
     }
 
     pub fn view(&self, props: &QuestionProps) -> Option<Html> {
-        match self.source {
-            Source::Figure(figure) => props.quiz.host.figure(figure, &self.name, ""),
-            Source::Timeline(text) => Some(timeline(props, &self.name, text, None)),
-        }
+        self.source.view(props, &self.name, "")
     }
 }
 
 pub fn timeline(props: &QuestionProps, name: &str, text: &str, deciding: Option<EventId>) -> Html {
     let names = props.question().names();
-    props.quiz.host.timeline(Timeline { name, text, names, deciding, opens_editor: false })
+    props.quiz.host.timeline(Timeline { deciding, ..Timeline::new(name, text, names) })
 }

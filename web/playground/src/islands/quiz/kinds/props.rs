@@ -4,6 +4,7 @@ use super::{
     host::Host,
     words::{Words, words},
 };
+use crate::ui::spans::{passages, with_code};
 use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
 use fencelab_lesson::{
@@ -61,6 +62,19 @@ impl QuestionProps {
 
     pub(crate) fn words(&self) -> &'static Words {
         words(self.quiz.lang)
+    }
+
+    /// One of the question's texts, with its Markdown.
+    pub(crate) fn text(&self, plain: &str) -> Html {
+        self.question().format_of(plain).map_or_else(|| with_code(plain), passages)
+    }
+
+    /// The same between quotation marks.
+    pub(crate) fn quoted(&self, plain: &str) -> Html {
+        match self.question().format_of(plain) {
+            Some(own) => html! { <>{ "“" }{ passages(own) }{ "”" }</> },
+            None => with_code(&format!("“{plain}”")),
+        }
     }
 
     /// The belief that an option states.

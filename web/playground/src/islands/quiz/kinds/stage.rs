@@ -90,7 +90,10 @@ pub fn Editable(EditableProps { question: props, text }: &EditableProps) -> Html
     let content = if *is_open {
         let name = &props.picture_name();
         let names = props.question().names();
-        props.quiz.host.timeline(Timeline { name, text, names, deciding: None, opens_editor: true })
+        props
+            .quiz
+            .host
+            .timeline(Timeline { opens_editor: true, ..Timeline::new(name, text, names) })
     } else {
         let onclick = Callback::from(move |_| is_open.set(true));
         html! { <button type="button" class="fl-edit" {onclick}>{ words(props.quiz.lang).edit }</button> }

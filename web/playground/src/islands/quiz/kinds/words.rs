@@ -1,6 +1,7 @@
 //! The interface texts of a question.
 
 use fencelab::{say, wording::Lang};
+use fencelab_lesson::question::{Kind, Question};
 
 fencelab_lesson::texts! {
     /// The fixed texts.
@@ -68,10 +69,27 @@ fencelab_lesson::texts! {
     },
 }
 
+/// What stands above the question in this place of a quiz.
+pub fn title(questions: &[Question<String>], place: usize, lang: Lang) -> String {
+    let question = &questions[place];
+    let count = questions.len();
+    match question.kind {
+        Kind::Claim(_) => claim_title(place + 1, count, lang),
+        _ if question.is_prediction() => words(lang).predict.to_owned(),
+        _ if count == 1 => words(lang).question.to_owned(),
+        _ => question_number(place + 1, count, lang),
+    }
+}
+
 pub fn claim_title(number: usize, count: usize, lang: Lang) -> String {
     let title = say!(lang, zh: "同事说得对吗？", en: "Is your colleague right?");
     if count == 1 {
         return title;
     }
     say!(lang, zh: "{title}第{number}题，共{count}题", en: "{title} · {number} of {count}")
+}
+
+/// The yes or no that an option of a claim begins with.
+pub fn verdict(agrees: bool, lang: Lang) -> &'static str {
+    if agrees { words(lang).yes } else { words(lang).no }
 }

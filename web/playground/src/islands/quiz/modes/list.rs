@@ -12,18 +12,43 @@ use fencelab_lesson::record::StoredAnswer;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A lesson's quiz. It opens at the first question without an answer.
+/// A lesson's quiz.
 #[component]
 pub fn LessonQuiz(QuizProps { data }: &QuizProps) -> Html {
     let quiz = use_memo((), |()| quiz_context(data, data.quiz.items.clone()));
-    let current = use_state_eq(|| {
-        let is_open = |id| StoredAnswer::load(&Area::Browser, &data.lesson, id).is_none();
-        quiz.questions.iter().position(|question| is_open(&question.id)).unwrap_or(0)
-    });
+    let is_answered = |id: &str| StoredAnswer::load(&Area::Browser, &data.lesson, id).is_some();
+    let first = first_open(&quiz, is_answered);
+    translatable(html! { <QuestionList {quiz} {first} /> })
+}
+
+/// The place of the first question without an answer, or else of the first one.
+pub fn first_open(quiz: &QuizContext, is_answered: impl Fn(&str) -> bool) -> usize {
+    quiz.questions.iter().position(|question| !is_answered(&question.id)).unwrap_or(0)
+}
+
+/// The properties of a [`QuestionList`].
+#[derive(Properties)]
+pub struct QuestionListProps {
+    /// The questions, and their page.
+    pub quiz: Rc<QuizContext>,
+    /// The place of the question that it opens at.
+    pub first: usize,
+}
+
+impl PartialEq for QuestionListProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.quiz, &other.quiz)
+    }
+}
+
+/// A quiz on any page, with one question on the screen at a time.
+#[component]
+pub fn QuestionList(QuestionListProps { quiz, first }: &QuestionListProps) -> Html {
+    let current = use_state_eq(|| *first);
     let setter = current.setter();
     let show = Callback::from(move |place| setter.set(place));
     translatable(html! {
-        <div class="fl fl-quiz" lang={data.lang.as_tag()}>{ questions(&quiz, *current, &show, false) }</div>
+        <div class="fl fl-quiz" lang={quiz.lang.as_tag()}>{ questions(quiz, *current, &show, false) }</div>
     })
 }
 

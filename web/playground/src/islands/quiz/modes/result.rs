@@ -75,8 +75,8 @@ pub fn card(props: &QuestionProps, answer: &Answer, subject: Option<Html>) -> Ht
 /// What a question is about: the colleague's words, or else its text.
 pub fn subject(props: &QuestionProps) -> Html {
     match &props.question().kind {
-        Kind::Claim(claim) => quoted(&claim.says),
-        _ => with_code(&props.question().stem),
+        Kind::Claim(claim) => props.quoted(&claim.says),
+        _ => props.text(&props.question().stem),
     }
 }
 

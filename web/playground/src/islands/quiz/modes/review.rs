@@ -138,7 +138,7 @@ fn named_belief(
     let page = data.listed.as_ref().and_then(|all| all.get(&topic.id)?.page.as_ref());
     let card = html! {
         <div class="fl-card">
-            { feedback::paragraph(&belief.answer) }
+            if !belief.answer.is_empty() { <p>{ with_code(&belief.answer) }</p> }
             <div class="fl-alive">{ quiz.host.figure(figure, &format!("{}.belief", topic.id), "") }</div>
             { card::direction(words.in_general, &belief.fix) }
             { belief.section.as_ref().or(page).and_then(|section| feedback::read_why(quiz, section)) }

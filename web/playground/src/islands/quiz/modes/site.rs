@@ -47,6 +47,15 @@ pub fn quiz_context(data: &Rc<QuizData>, questions: Vec<Question<String>>) -> Qu
 
 /// Tells the page about an answer: it may have to report a score.
 pub fn announce(lesson: &str, question: &Question<String>, graded: &Graded) {
+    answer_event(lesson, question, graded).send_to_window();
+}
+
+/// [`announce`] for a quiz that is in no lesson. The event bubbles up from this element.
+pub fn announce_from(root: &NodeRef, question: &Question<String>, graded: &Graded) {
+    answer_event("", question, graded).send_from(root);
+}
+
+fn answer_event(lesson: &str, question: &Question<String>, graded: &Graded) -> PageEvent {
     let chosen = question.chosen(&graded.answer);
     let detail = AnswerDetail {
         lesson: lesson.to_owned(),
@@ -57,7 +66,7 @@ pub fn announce(lesson: &str, question: &Question<String>, graded: &Graded) {
         option: chosen.map(|choice| choice.id.clone()),
         belief: chosen.and_then(|choice| choice.belief.clone()),
     };
-    PageEvent::Answer(detail).send_to_window();
+    PageEvent::Answer(detail)
 }
 
 struct Site {
@@ -73,17 +82,15 @@ impl Site {
 
 /// A figure is an element that the page's script brings alive, as it does with those of a lesson.
 impl Host for Site {
-    fn timeline(
-        &self,
-        Timeline { name, text, names, deciding, opens_editor }: Timeline<'_>,
-    ) -> Html {
+    fn timeline(&self, timeline: Timeline<'_>) -> Html {
+        let Timeline { name, text, names, deciding, opens_editor, .. } = timeline;
         let QuizData { lang, lesson, figure, .. } = &*self.data;
         if cfg!(feature = "ssr") && self.data.still {
             let drawing = static_view(&drawing(text, *lang, STILL_WIDTH, false));
             return html! { <div class="fl-drawing" tabindex="0">{ drawing }</div> };
         }
 
-        let setup = FigureProps::example_setup(names, figure.as_ref());
+        let setup = timeline.applied_to(FigureProps::example_setup(names, figure.as_ref()));
         let props = FigureProps { deciding, ..FigureProps::new(lesson, name, text, setup, *lang) };
         html! {
             <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={to_json(&props)}

@@ -1,4 +1,4 @@
-//! What a fix promises, in the terms of a proof: a property, goals, or a script's queries.
+//! What a fix promises, in the terms of a proof: a property, or goals.
 
 use fencelab::{
     Headline,
@@ -6,8 +6,10 @@ use fencelab::{
     timeline::{parse, with_plain_line_ends},
     verdict::Impact,
 };
-use fencelab_lesson::holds;
-use fencelab_sql::{Exercise, Statement, Values};
+use fencelab_lesson::{
+    holds,
+    question::{FixEvidence, Proof},
+};
 
 /// Whether a timeline's own run misses a goal, or has this harm. Without either, any harm counts.
 pub fn is_broken(timeline: &str, property: Option<&str>) -> bool {
@@ -37,16 +39,38 @@ pub fn with_goals_of(source: &str, text: &str) -> String {
     kept.chain(goals.map(|(_, line)| line.trim())).flat_map(|line| [line, "\n"]).collect()
 }
 
-/// From 0.
+/// The lines with goals, from 0.
 pub fn goal_lines(text: &str) -> Vec<u32> {
     Document::parse(text).parsed.goals().iter().map(|goal| goal.line).collect()
 }
 
-/// Whether two scripts are judged by the same `-- result` and `-- never`. One that can't be read gets its own error.
-pub fn has_same_queries(one: &str, other: &str) -> bool {
-    let texts = |queries: &[Statement]| -> Vec<String> {
-        queries.iter().map(|query| query.with_values(&Values::new()).to_lowercase()).collect()
-    };
-    let (Ok(one), Ok(other)) = (Exercise::parse(one), Exercise::parse(other)) else { return true };
-    texts(&one.result) == texts(&other.result) && texts(&one.never) == texts(&other.never)
+/// What a fix promises about a picture: the goals of its proof, or else a property.
+pub struct Promise<'a> {
+    with: &'a Proof,
+    property: Option<&'a str>,
+}
+
+impl<'a> Promise<'a> {
+    /// The promise of a fix with this evidence.
+    #[must_use]
+    pub fn of(evidence: &'a FixEvidence) -> Self {
+        Self { with: &evidence.with, property: evidence.property.as_deref() }
+    }
+
+    /// Whether the timeline has the stores and rows that the goals are about.
+    #[must_use]
+    pub fn applies_to(&self, timeline: &str) -> bool {
+        parse(&self.with_goals(timeline)).is_readable()
+    }
+
+    /// Whether the timeline's own run breaks it.
+    #[must_use]
+    pub fn is_broken_by(&self, timeline: &str) -> bool {
+        is_broken(&self.with_goals(timeline), self.property)
+    }
+
+    fn with_goals(&self, timeline: &str) -> String {
+        let has_goals = !self.with.is_sql && !goal_lines(&self.with.text).is_empty();
+        if has_goals { with_goals_of(&self.with.text, timeline) } else { timeline.to_owned() }
+    }
 }

@@ -2,7 +2,13 @@
 
 export type Theme = "light" | "dark";
 
-export function themeOfPage(element: Element): Theme {
+// The theme that an element's attribute names, or else that of its page.
+export function themeOf(element: Element): Theme {
+  const chosen = element.getAttribute("theme")?.toLowerCase();
+  return chosen === "light" || chosen === "dark" ? chosen : themeOfPage(element);
+}
+
+function themeOfPage(element: Element): Theme {
   // A canvas reads every notation of a colour, such as `oklch(…)`.
   const pixel = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
   if (!pixel) return "light";
@@ -18,12 +24,10 @@ export function themeOfPage(element: Element): Theme {
   return brightness > 140 ? "dark" : "light";
 }
 
-// Returns an empty element that inherits the page's colour. It calls `onChange` whenever that may have changed.
-export function colourWatcher(onChange: () => void): HTMLElement {
-  const watcher = document.createElement("span");
-  watcher.className = "fl-page-colour";
+// Calls `onChange` whenever the page's colour may have changed. `watcher` has to inherit that colour.
+export function watchColour(watcher: HTMLElement, onChange: () => void): void {
+  watcher.style.transition = "color 1ms";
   watcher.addEventListener("transitionend", onChange);
   // A hidden element has no transitions, so it may have missed a change.
   new IntersectionObserver(onChange).observe(watcher);
-  return watcher;
 }

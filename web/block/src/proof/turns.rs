@@ -2,7 +2,7 @@
 //!
 //! A worker that breaks the promise even in turns, as by repeating a job, is meant to be stopped. So it's left out.
 
-use crate::check::promise;
+use super::promise;
 use fencelab::{
     Run, explore,
     ids::{Cast, RowId, StoreId},
@@ -11,7 +11,6 @@ use fencelab::{
     timeline::parse,
 };
 use fencelab_lesson::{Words, bilingual, question::Proof};
-use fencelab_sql::{Exercise, Sqlite, Table};
 use std::{
     cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
@@ -19,6 +18,7 @@ use std::{
 
 /// What the fix costs.
 pub enum Cost {
+    /// All work takes effect.
     Nothing,
     /// What doesn't take effect with the fix.
     Work(Words),
@@ -26,10 +26,26 @@ pub enum Cost {
     OtherStory(Words),
 }
 
+/// The message for a fix with [`Cost::Work`].
+#[must_use]
+pub fn stops_work(Words { zh, en }: &Words) -> Words {
+    bilingual!(
+        zh: "这个改法把该做的事也拦住了：即使轮流执行，{zh}",
+        en: "this fix also stops work that should be done: even when the workers take turns, {en}",
+    )
+}
+
+/// The message for a fix whose [`cost`] is unknown.
+#[must_use]
+pub fn cannot_take_turns() -> Words {
+    bilingual!(
+        zh: "没法让这个proof里的worker轮流执行：请改写成程序（worker A, B:）",
+        en: "the workers of this proof can't be run in turns: write it as a program (`worker A, B:`)",
+    )
+}
+
 /// Runs both proofs in turns. `None` if one can't be run like that.
-pub fn cost(with: &Proof, without: &Proof) -> Option<Cost> {
-    let fixed = Workers::of(with)?;
-    let unfixed = Workers::of(without)?;
+pub fn cost(fixed: &dyn Workers, unfixed: &dyn Workers) -> Option<Cost> {
     let names = unfixed.names();
     if let Some(name) = names.iter().find(|name| !fixed.names().contains(name)) {
         return Some(Cost::OtherStory(
@@ -37,7 +53,7 @@ pub fn cost(with: &Proof, without: &Proof) -> Option<Cost> {
         ));
     }
 
-    let rightful = rightful_groups(&unfixed, &names);
+    let rightful = rightful_groups(unfixed, &names);
     let mut first_cost = None;
     for group in if rightful.is_empty() { vec![names] } else { rightful } {
         let before = unfixed.run(&group)?;
@@ -52,7 +68,7 @@ pub fn cost(with: &Proof, without: &Proof) -> Option<Cost> {
 }
 
 /// The largest groups of workers that keep the promise without the fix. The fix has to let one of them through.
-fn rightful_groups(unfixed: &Workers<'_>, names: &[String]) -> Vec<Vec<String>> {
+fn rightful_groups(unfixed: &dyn Workers, names: &[String]) -> Vec<Vec<String>> {
     let mut rightful: Vec<Vec<String>> = Vec::new();
     for group in groups(names) {
         if rightful.first().is_some_and(|largest| group.len() < largest.len()) {
@@ -78,80 +94,60 @@ fn groups(names: &[String]) -> Vec<Vec<String>> {
 }
 
 /// The workers of a proof.
-enum Workers<'a> {
-    Script(Box<Exercise>),
-    /// With the harm that the promise denies.
-    Program(Box<Program>, Option<&'a str>),
-}
-
-impl<'a> Workers<'a> {
-    fn of(proof: &'a Proof) -> Option<Self> {
-        if proof.is_sql {
-            return Some(Self::Script(Box::new(Exercise::parse(&proof.text).ok()?)));
-        }
-        let program = explore::program_of(&Document::parse(&proof.text).parsed)?;
-        Some(Self::Program(Box::new(program), proof.property.as_deref()))
-    }
-
-    fn names(&self) -> Vec<String> {
-        match self {
-            Self::Script(script) => {
-                script.workers.iter().map(|worker| worker.name.clone()).collect()
-            }
-            Self::Program(program, _) => {
-                program.workers.iter().map(|worker| worker.name.clone()).collect()
-            }
-        }
-    }
+pub trait Workers {
+    /// In their order.
+    fn names(&self) -> Vec<String>;
 
     /// Runs only these, one after the other.
+    fn run(&self, names: &[String]) -> Option<Turns>;
+}
+
+/// The workers of a program, or the clients of a timeline.
+pub struct ProgramWorkers {
+    program: Program,
+    /// The harm that the promise denies.
+    property: Option<String>,
+}
+
+impl ProgramWorkers {
+    /// `None` if no program can say what a timeline's clients do.
+    #[must_use]
+    pub fn of(proof: &Proof) -> Option<Self> {
+        let program = explore::program_of(&Document::parse(&proof.text).parsed)?;
+        Some(Self { program, property: proof.property.clone() })
+    }
+}
+
+impl Workers for ProgramWorkers {
+    fn names(&self) -> Vec<String> {
+        self.program.workers.iter().map(|worker| worker.name.clone()).collect()
+    }
+
     fn run(&self, names: &[String]) -> Option<Turns> {
-        match self {
-            Self::Script(script) => {
-                let mut script = script.clone();
-                script.workers.retain(|worker| names.contains(&worker.name));
-                Turns::of_script(&script)
-            }
-            Self::Program(program, property) => {
-                let mut program = program.clone();
-                program.workers.retain(|worker| names.contains(&worker.name));
-                Some(Turns::of_timeline(&program.in_turn(), *property))
-            }
-        }
+        let mut program = self.program.clone();
+        program.workers.retain(|worker| names.contains(&worker.name));
+        Some(Turns::of_timeline(&program.in_turn(), self.property.as_deref()))
     }
 }
 
 /// What comes of workers that run one after the other.
 #[derive(Default)]
-struct Turns {
-    keeps_promise: bool,
+pub struct Turns {
+    /// Whether the promise holds.
+    pub keeps_promise: bool,
     /// The workers that change a value.
-    writers: BTreeSet<String>,
+    pub writers: BTreeSet<String>,
     /// The workers with a rejected write. The retry of a write that has got in doesn't count.
-    rejected: BTreeSet<String>,
+    pub rejected: BTreeSet<String>,
     /// The value of each row or column at the start, by its name.
-    start: BTreeMap<String, String>,
+    pub start: BTreeMap<String, String>,
     /// The same at the end.
-    end: BTreeMap<String, String>,
+    pub end: BTreeMap<String, String>,
     /// How often each job is finished, by its name.
-    jobs: BTreeMap<String, usize>,
+    pub jobs: BTreeMap<String, usize>,
 }
 
 impl Turns {
-    fn of_script(script: &Exercise) -> Option<Self> {
-        let run = fencelab_sql::in_turn(&mut Sqlite::new().ok()?, script)?;
-        let name = |place: usize| script.workers[place].name.clone();
-        let rejected = (0..script.workers.len()).filter(|place| !run.succeeded.contains(place));
-        Some(Self {
-            keeps_promise: !run.is_forbidden,
-            writers: run.writers.iter().copied().map(name).collect(),
-            rejected: rejected.map(name).collect(),
-            start: columns(&run.start),
-            end: columns(&run.end),
-            jobs: BTreeMap::new(),
-        })
-    }
-
     fn of_timeline(text: &str, property: Option<&str>) -> Self {
         let timeline = parse(text).timeline;
         let cast = &timeline.cast;
@@ -252,19 +248,4 @@ fn finished_jobs(run: &Run, cast: &Cast) -> BTreeMap<String, usize> {
         *counts.entry(name.unwrap_or_else(|| "work".to_owned())).or_default() += 1;
     }
     counts
-}
-
-/// The cells of each column, by its name.
-fn columns(tables: &[Table]) -> BTreeMap<String, String> {
-    let mut columns = BTreeMap::<String, Vec<String>>::new();
-    for Table { name, rows } in tables {
-        for (place, column) in rows.columns.iter().enumerate() {
-            let name = if name.is_empty() { column.clone() } else { format!("{name}.{column}") };
-            columns
-                .entry(name)
-                .or_default()
-                .extend(rows.rows.iter().map(|row| row[place].to_string()));
-        }
-    }
-    columns.into_iter().map(|(name, cells)| (name, cells.join(", "))).collect()
 }

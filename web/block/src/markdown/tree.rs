@@ -1,0 +1,207 @@
+//! Sorts the Markdown parser's events into paragraphs, lists, quotations and code, each with its line.
+
+use super::{
+    fence::Fence,
+    text::{SpanWriter, without_comments},
+};
+use crate::{limits::DEPTH_MAX, mistake::Mistake};
+use fencelab_lesson::{Span, bilingual};
+use pulldown_cmark::{CodeBlockKind, Event, OffsetIter, Options, Parser, Tag, TagEnd};
+use std::{iter::Peekable, ops::Range};
+
+/// A part of a block.
+pub struct Node {
+    /// Its first line, from 1.
+    pub line: usize,
+    pub kind: NodeKind,
+}
+
+pub enum NodeKind {
+    Heading(Vec<Span>),
+    Paragraph(Vec<Span>),
+    Code(Fence, String),
+    Quotation {
+        nodes: Vec<Node>,
+        /// Whether it's indented, or follows the line above without an empty one.
+        is_attached: bool,
+    },
+    List(Vec<Item>),
+}
+
+/// An item of a list.
+pub struct Item {
+    pub line: usize,
+    /// A bullet, or a number with its full stop.
+    pub marker: String,
+    /// Whether its box is ticked, if it has one.
+    pub is_ticked: Option<bool>,
+    pub nodes: Vec<Node>,
+}
+
+/// `warnings` gets what is shown otherwise than its author may expect.
+pub fn parse(text: &str, warnings: &mut Vec<Mistake>) -> Result<Vec<Node>, Mistake> {
+    let parser = Parser::new_ext(text, Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES);
+    let line_ends = text.match_indices('\n').map(|(at, _)| at).collect();
+    let events = parser.into_offset_iter().peekable();
+    Reader { text, line_ends, events, warnings, last_box: None }.nodes(0)
+}
+
+struct Reader<'a> {
+    text: &'a str,
+    line_ends: Vec<usize>,
+    events: Peekable<OffsetIter<'a>>,
+    warnings: &'a mut Vec<Mistake>,
+    /// The box of the item that is being read.
+    last_box: Option<bool>,
+}
+
+impl Reader<'_> {
+    fn line_at(&self, byte: usize) -> usize {
+        self.line_ends.partition_point(|end| *end < byte) + 1
+    }
+
+    /// Reads up to the end of the open quotation or item, or of the text.
+    fn nodes(&mut self, depth: usize) -> Result<Vec<Node>, Mistake> {
+        let mut nodes = Vec::new();
+        while let Some((event, range)) = self.events.peek().cloned() {
+            let line = self.line_at(range.start);
+            if depth > DEPTH_MAX {
+                return Err(Mistake::new(
+                    line,
+                    bilingual!(
+                        zh: "列表和引用最多嵌套{DEPTH_MAX}层",
+                        en: "lists and quotations can be at most {DEPTH_MAX} deep",
+                    ),
+                ));
+            }
+            // An item of a tight list has no paragraph around its words.
+            if is_inline(&event) {
+                nodes.push(Node { line, kind: NodeKind::Paragraph(self.spans()) });
+                continue;
+            }
+
+            self.events.next();
+            match event {
+                Event::Start(tag) => {
+                    nodes.push(Node { line, kind: self.content(tag, range, depth)? })
+                }
+                Event::End(_) => break,
+                _ => {}
+            }
+        }
+        nodes.retain(|node| !matches!(&node.kind, NodeKind::Paragraph(spans) if spans.is_empty()));
+        Ok(nodes)
+    }
+
+    /// Reads what this tag has opened, and its end.
+    fn content(
+        &mut self,
+        tag: Tag<'_>,
+        range: Range<usize>,
+        depth: usize,
+    ) -> Result<NodeKind, Mistake> {
+        Ok(match tag {
+            Tag::Heading { .. } => NodeKind::Heading(self.spans_and_end()),
+            Tag::BlockQuote(_) => NodeKind::Quotation {
+                is_attached: !self.text[..range.start].ends_with("\n\n"),
+                nodes: self.nodes(depth + 1)?,
+            },
+            Tag::List(first) => NodeKind::List(self.items(first, depth)?),
+            Tag::CodeBlock(CodeBlockKind::Fenced(info)) => {
+                self.check_closed(range)?;
+                NodeKind::Code(Fence::read(&info), self.raw_text(TagEnd::CodeBlock))
+            }
+            Tag::CodeBlock(_) => NodeKind::Code(Fence::read(""), self.raw_text(TagEnd::CodeBlock)),
+            Tag::Table(_) => {
+                self.raw_text(TagEnd::Table);
+                NodeKind::Code(Fence::read(""), self.text[range].to_owned())
+            }
+            Tag::HtmlBlock => {
+                let html = self.raw_text(TagEnd::HtmlBlock);
+                self.html(&html, self.line_at(range.start))?
+            }
+            _ => NodeKind::Paragraph(self.spans_and_end()),
+        })
+    }
+
+    fn items(&mut self, first: Option<u64>, depth: usize) -> Result<Vec<Item>, Mistake> {
+        let mut items = Vec::new();
+        let mut number = first;
+        while let Some((Event::Start(Tag::Item), range)) = self.events.next() {
+            let outer_box = self.last_box.take();
+            let nodes = self.nodes(depth + 1)?;
+            let is_ticked = std::mem::replace(&mut self.last_box, outer_box);
+            let marker = number.map_or("•".to_owned(), |number| format!("{number}."));
+            items.push(Item { line: self.line_at(range.start), marker, is_ticked, nodes });
+            number = number.map(|number| number + 1);
+        }
+        Ok(items)
+    }
+
+    /// An unclosed listing is nearly always the end of the whole block, since both had three backticks.
+    fn check_closed(&self, range: Range<usize>) -> Result<(), Mistake> {
+        let last = self.text[range.clone()].trim_end().lines().skip(1).last().unwrap_or_default();
+        if last.ends_with("```") || last.ends_with("~~~") {
+            return Ok(());
+        }
+        Err(Mistake::new(
+            self.line_at(range.start),
+            bilingual!(
+                zh: "这段代码没有结束。如果整个测验也是用三个反引号开头的，它到这段代码的末尾就结束了：请把测验的开头和结尾改成~~~",
+                en: "this code never ends. If the whole quiz also begins with three backticks, it has ended with this code: begin and end the quiz with ~~~ instead",
+            ),
+        ))
+    }
+
+    /// HTML is shown as it was typed, apart from comments.
+    fn html(&self, html: &str, line: usize) -> Result<NodeKind, Mistake> {
+        let Some(shown) = without_comments(html) else {
+            let message = bilingual!(zh: "这条注释没有结束：在末尾写-->", en: "this comment never ends: close it with -->");
+            return Err(Mistake::new(line, message));
+        };
+        let text = Vec::from_iter(shown.split_whitespace()).join(" ");
+        let spans = (!text.is_empty()).then(|| Span { text, ..Span::default() });
+        Ok(NodeKind::Paragraph(spans.into_iter().collect()))
+    }
+
+    fn raw_text(&mut self, end: TagEnd) -> String {
+        let mut raw = String::new();
+        for (event, _) in self.events.by_ref() {
+            match event {
+                Event::Text(text) | Event::Html(text) => raw += &text,
+                Event::End(tag) if tag == end => break,
+                _ => {}
+            }
+        }
+        raw
+    }
+
+    fn spans_and_end(&mut self) -> Vec<Span> {
+        let spans = self.spans();
+        self.events.next();
+        spans
+    }
+
+    fn spans(&mut self) -> Vec<Span> {
+        let mut writer = SpanWriter::default();
+        while let Some((event, range)) = self.events.next_if(|(event, _)| is_inline(event)) {
+            if let Event::TaskListMarker(is_ticked) = event {
+                self.last_box = Some(is_ticked);
+            } else if let Some(warning) = writer.add(event) {
+                self.warnings.push(Mistake::new(self.line_at(range.start), warning));
+            }
+        }
+        writer.finish()
+    }
+}
+
+fn is_inline(event: &Event<'_>) -> bool {
+    let is_style =
+        |tag| matches!(tag, TagEnd::Emphasis | TagEnd::Strong | TagEnd::Link | TagEnd::Image);
+    match event {
+        Event::Start(tag) => is_style(tag.to_end()),
+        Event::End(tag) => is_style(*tag),
+        Event::Rule | Event::Html(_) => false,
+        _ => true,
+    }
+}

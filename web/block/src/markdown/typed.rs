@@ -1,0 +1,97 @@
+//! Turns a block as people type it into one that Markdown understands. Lines keep their numbers, and code stays as it is.
+
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+
+/// What a ticked box may hold.
+const TICKS: [char; 6] = ['x', 'X', '×', '√', '✓', '✔'];
+
+/// The ASCII form of a sign from a Chinese keyboard.
+pub fn half_width(sign: char) -> char {
+    match sign {
+        '！'..='～' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
+        '【' => '[',
+        '】' => ']',
+        _ => sign,
+    }
+}
+
+/// A text with plain line ends, and without a byte order mark.
+pub fn with_plain_line_ends(text: &str) -> String {
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
+pub fn cleaned(block: &str) -> String {
+    let text = unindented(&with_plain_line_ends(block));
+    let is_fence =
+        |event: &Event<'_>| matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))));
+    let events = Parser::new(&text).into_offset_iter();
+    let code: Vec<_> =
+        events.filter(|(event, _)| is_fence(event)).map(|(_, range)| range).collect();
+
+    let mut cleaned = String::new();
+    let mut start = 0;
+    for line in text.split('\n') {
+        let end = start + line.len();
+        if code.iter().any(|range| range.start < end && start < range.end) {
+            cleaned += line;
+        } else {
+            cleaned += &cleaned_line(line);
+        }
+        cleaned.push('\n');
+        start = end + 1;
+    }
+    cleaned
+}
+
+/// Without the indentation that all lines share.
+pub fn unindented(text: &str) -> String {
+    let depth = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
+    let filled = text.lines().filter(|line| !line.trim().is_empty());
+    let shared = filled.map(depth).min().unwrap_or(0);
+    text.lines().flat_map(|line| [&line[shared.min(depth(line))..], "\n"]).collect()
+}
+
+fn cleaned_line(line: &str) -> String {
+    let rest = line.trim_start();
+    if rest.is_empty() {
+        return String::new();
+    }
+    if let Some(option) = as_option(rest) {
+        return option;
+    }
+
+    let typed_indent = &line[..line.len() - rest.len()];
+    // Markdown would take a deeper quotation for code. Two spaces put it into the option above.
+    if let Some(quoted) = rest.strip_prefix(['>', '＞', '》']) {
+        let indent = if typed_indent.is_empty() { "" } else { "  " };
+        return format!("{indent}> {}", quoted.trim_start());
+    }
+    let indent: String =
+        typed_indent.chars().map(|sign| if sign == '\t' { sign } else { ' ' }).collect();
+    as_heading(rest).unwrap_or_else(|| indent + rest)
+}
+
+/// `- [ ] …` or `- [x] …`, whatever the bullet and the box were.
+fn as_option(line: &str) -> Option<String> {
+    let after_number = line.trim_start_matches(char::is_numeric);
+    let bullets = if after_number.len() < line.len() { ".)、。" } else { "-*+•·–—" };
+    let boxed = after_number.strip_prefix(|sign| bullets.contains(half_width(sign)))?.trim_start();
+    let inside = boxed.strip_prefix(|sign| half_width(sign) == '[')?;
+    let (mark, text) = inside.split_once(|sign| half_width(sign) == ']')?;
+
+    let mark: String = mark.trim().chars().map(half_width).collect();
+    let tick = match mark.parse() {
+        _ if mark.is_empty() => ' ',
+        Ok(sign) if TICKS.contains(&sign) => 'x',
+        _ => return None,
+    };
+    Some(format!("- [{tick}] {}", text.trim_start()))
+}
+
+/// One `#` needs a space after it, since `#1` and `#{id}` are words.
+fn as_heading(line: &str) -> Option<String> {
+    let text = line.trim_start_matches(['#', '＃']);
+    let level = line.chars().count() - text.chars().count();
+    let is_heading = level > 1 || (level == 1 && text.starts_with(char::is_whitespace));
+    is_heading.then(|| format!("{} {}", "#".repeat(level), text.trim_start()))
+}

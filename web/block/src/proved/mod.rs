@@ -1,0 +1,7 @@
+//! Turns a draft into a question, and proves its key and its fix.
+
+mod prover;
+mod question;
+
+pub use prover::Prover;
+pub use question::{PlacedQuestion, question};

@@ -1,0 +1,55 @@
+// What the module makes of a quiz's block. The types follow web/modules/quiz/src/reading.rs.
+
+import type { Mistake } from "../mistakes";
+
+export interface Reading {
+  questions: Question[];
+  printed: PrintedQuestion[];
+  mistakes: Remark[];
+  warnings: Remark[];
+}
+
+// Scripts need only these fields. The others go back to the module as they are.
+export interface Question {
+  id: string;
+  choices: { id: string; text: string }[];
+}
+
+export interface PrintedQuestion {
+  title: string;
+  stem: Passage[];
+  says: Passage[];
+  options: { verdict: string; text: Passage[] }[];
+}
+
+export type Passage =
+  | { kind: "paragraph" | "quotation"; spans: Span[] }
+  | { kind: "list-item"; marker: string; spans: Span[] }
+  | { kind: "listing"; code: string };
+
+export interface Span {
+  text: string;
+  is_code?: boolean;
+  is_strong?: boolean;
+  is_emphasised?: boolean;
+  link?: string;
+}
+
+export interface Remark {
+  // From 1.
+  line: number;
+  message: string;
+}
+
+// A block may have one very long line.
+const QUOTED_MAX = 200;
+
+export function quotedLine({ line }: Remark, text: string): string {
+  return (text.split(/\r\n?|\n/)[line - 1] ?? "").trim().slice(0, QUOTED_MAX);
+}
+
+// A remark as a page shows it.
+export function asMistake(remark: Remark, text: string, isChinese: boolean): Mistake {
+  const place = isChinese ? `第${remark.line}行：` : `Line ${remark.line}: `;
+  return [place + remark.message, quotedLine(remark, text), ""];
+}

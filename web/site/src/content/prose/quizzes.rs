@@ -1,0 +1,67 @@
+//! Takes the `fencelab-quiz` blocks out of the prose, and leaves a directive in the place of each.
+
+use super::{Block, Directive, Placed, Prose, outermost, plain};
+use crate::problem::Problem;
+use fencelab_block::page::{Fence, QUIZ};
+use fencelab_lesson::bilingual;
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
+
+/// A block that hasn't been read yet.
+pub struct QuizSource {
+    /// The id of its quiz.
+    pub id: String,
+    /// The line of its fence.
+    pub line: usize,
+    pub text: String,
+}
+
+pub fn take(prose: &mut Prose) {
+    for block in std::mem::take(&mut prose.blocks) {
+        match block {
+            Block::Markdown(events) => split(&events, prose),
+            other => prose.blocks.push(other),
+        }
+    }
+
+    // Readers would see such a block as code, with its answers.
+    let left: Vec<_> =
+        prose.events().filter_map(|placed| Some((placed.0, fence_of(placed)?))).collect();
+    for (line, fence) in left {
+        if fence.language == QUIZ || fence.misspells_quiz() {
+            prose.report(line, Problem::new(bilingual!(
+                zh: "测验的语言要写`{QUIZ}`，而且不能放在列表、引用或提示框里",
+                en: "a quiz has the language `{QUIZ}`, and can't stand inside a list, a quotation or a callout",
+            )));
+        }
+    }
+}
+
+fn split(events: &[Placed], prose: &mut Prose) {
+    let mut before = Vec::new();
+    for part in outermost(events) {
+        if fence_of(&part[0]).is_none_or(|fence| fence.language != QUIZ) {
+            before.extend_from_slice(part);
+            continue;
+        }
+        if !before.is_empty() {
+            prose.blocks.push(Block::Markdown(std::mem::take(&mut before)));
+        }
+
+        let line = part[0].0;
+        let id = format!("quiz-{}", prose.quizzes.len() + 1);
+        let directive =
+            Directive { name: "quiz".to_owned(), argument: id.clone(), line, steps: Vec::new() };
+        prose.blocks.push(Block::Directive(directive));
+        prose.quizzes.push(QuizSource { id, line, text: plain(part) });
+    }
+    if !before.is_empty() {
+        prose.blocks.push(Block::Markdown(before));
+    }
+}
+
+fn fence_of((_, event): &Placed) -> Option<Fence> {
+    match event {
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => Some(Fence::read(info)),
+        _ => None,
+    }
+}

@@ -1,0 +1,85 @@
+//! Quizzes that stand in a lesson's prose as code blocks.
+
+use super::{built, problems_of, put, scratch};
+use serde_json::Value;
+use std::path::PathBuf;
+
+const RENEWED: &str = include_str!("../../../../tests/cases/quizzes/renewed.right.md");
+const WRONG_KEY: &str = include_str!("../../../../tests/cases/quizzes/renewed.wrong.md");
+
+/// A lesson with this prose in English and, if there's a second text, in Chinese.
+fn lesson(name: &str, texts: &[&str]) -> PathBuf {
+    let folder = scratch(name);
+    let title = "{ zh = '第7周', en = 'Week 7: leases' }";
+    put(
+        &folder.join("lessons/01-first/lesson.toml"),
+        format!("title = {title}\ndescription = {title}\n"),
+    );
+    for (file, text) in ["en.md", "zh.md"].into_iter().zip(texts) {
+        put(&folder.join("lessons/01-first").join(file), text.replace("# Week 7: leases", ""));
+    }
+    folder
+}
+
+#[test]
+fn a_block_is_a_quiz_with_its_embeds_and_its_review() {
+    assert_eq!(problems_of(lesson("block-told", &[RENEWED])), "");
+    let site = built(&lesson("block", &[RENEWED]));
+    for page in ["01-first", "embed/01-first/01-first-q1", "embed/01-first/quiz-1"] {
+        let html = &site[&format!("en/{page}/index.html")];
+        let (_, form) = html.split_once("data-item=\"01-first-q1\"").expect(page);
+        let (form, _) = form.split_once("</form>").expect("its end");
+        assert!(form.contains("<b>Yes. </b>") && !form.contains("A pause fits"), "{form}");
+    }
+    assert!(
+        site["en/embed/01-first/quiz-1/index.html"]
+            .contains("\"../../../01-first/quiz-quiz-1.json\"")
+    );
+    assert!(site["en/review/review.json"].contains("01-first-q1"));
+
+    let data: Value = serde_json::from_str(&site["en/01-first/quiz-quiz-1.json"]).expect("JSON");
+    let picture = &data["quiz"]["items"][0]["claim"]["picture"]["timeline"];
+    assert!(picture.as_str().is_some_and(|text| text.contains("pause 15s")));
+    assert!(data["beliefs"]["renew-first"].is_object());
+}
+
+#[test]
+fn a_mistake_has_its_line_in_the_prose() {
+    let quoted = format!("> {}", RENEWED.replace('\n', "\n> "));
+    for (text, said) in [
+        (WRONG_KEY, "en.md:15: the option with `[x]` says yes"),
+        (&RENEWED.replace("renew-first", "mine"), "en.md:15: there is no belief `mine`"),
+        (
+            &RENEWED.replace("A's lock", "# Q {#Big}\nA's lock"),
+            "en.md:6: `Big` becomes part of an address",
+        ),
+        (&RENEWED.replace("A's lock", "[A's](a.md) lock"), "en.md:6: warning: the review page"),
+        (&RENEWED.replace("-quiz", "-quizz"), "en.md:5: a quiz has the language"),
+        (&quoted, "en.md:5: a quiz has the language"),
+    ] {
+        let found = problems_of(lesson("block-mistake", &[text]));
+        assert!(found.contains(said), "{said}: {found}");
+    }
+}
+
+#[test]
+fn two_languages_share_one_question() {
+    let chinese = RENEWED.replace("Yes. A has ten", "对。还有**十**").replace("price 90", "价格90");
+    let site = built(&lesson("block-both", &[RENEWED, &chinese]));
+    for (lang, own, other) in [("zh", "价格90", "price 90"), ("en", "price 90", "价格90")] {
+        let data: Value = serde_json::from_str(&site[&format!("{lang}/01-first/quiz-quiz-1.json")])
+            .expect("JSON");
+        let quiz = data["quiz"].to_string();
+        assert!(quiz.contains(own) && !quiz.contains(other), "{quiz}");
+    }
+    assert!(site["zh/01-first/index.html"].contains("<strong>十</strong>"));
+
+    let other_key = RENEWED.replace("[x]", "[]").replace("[ ] No.", "[x] No.");
+    for (chinese, place) in [(other_key.as_str(), "zh.md:6"), ("没有测验。", "en.md:5")] {
+        let found = problems_of(lesson("block-differs", &[RENEWED, chinese]));
+        assert!(
+            found.contains(&format!("{place}: zh.md and en.md need the same quizzes")),
+            "{found}"
+        );
+    }
+}
