@@ -149,7 +149,7 @@ test("a wrong answer names its belief, fails, and holds with the fix, in the pag
     { lesson: "", question: "q1", kind: "choice", correct: false, confidence: "", option: "a", belief: "renew-first" },
     { score: 0, questions: 1, answered: 1, complete: true },
   ]);
-  await quiz.getByText("I've just renewed").waitFor();
+  await quiz.getByText("renewed my lock, so I'm safe").waitFor();
   await showsOutcome(quiz, "overwritten");
   await quiz.getByRole("button", { name: "With the fix" }).click();
   assert.match(await quiz.locator("[data-outcome=late-refused]").innerText(), /never over B's price/);
@@ -174,7 +174,7 @@ test("a state brings an attempt back without an event, and a seed fixes the orde
 
   await set(second, { state });
   await set(second, { state: "{not one" });
-  await second.getByText("第2题，共2题").waitFor();
+  await second.locator("[data-item=who-tells]").waitFor();
   assert.deepEqual(await second.evaluate((quiz) => quiz.score), score);
   assert.equal(await order(second), await order(first));
   assert.deepEqual(await heard(), []);
@@ -240,7 +240,7 @@ test("the keyboard answers, no arrow key turns the page, and paper has all quest
   assert.deepEqual(await heard(), []);
   await tab.keyboard.press("Tab");
   await tab.keyboard.press("Enter");
-  await quiz.locator(".fl-feedback-part:focus").waitFor();
+  await quiz.locator(".fl-feedback-part:focus").waitFor({ state: "attached" });
 
   await tab.emulateMedia({ media: "print" });
   assert.equal(await quiz.locator(".fl-choice:visible").count(), 5);

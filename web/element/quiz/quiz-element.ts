@@ -209,7 +209,11 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   };
 
   readonly #applyTheme = (): void => {
-    if (CAN_DRAW) STYLE.apply(this.#root, themeOf(this));
+    if (!CAN_DRAW) return;
+    const theme = themeOf(this);
+    STYLE.apply(this.#root, theme);
+    // The browser draws the radio buttons.
+    this.#page.style.colorScheme = theme;
   };
 
   readonly #reportAnswer = (event: Event): void => {

@@ -101,7 +101,7 @@ fn groups(book: &Book, lang: Lang) -> Vec<Group> {
     let mut groups = Vec::new();
     for (number, lesson) in (1..).zip(book.course()) {
         let mut offers = questions(lesson, number, lang);
-        offers.extend(quizzes(lesson, lang));
+        offers.extend(quizzes(lesson, number, lang));
         offers.push(whole(lesson, pick!(lang, zh: "整课", en: "The whole lesson")));
         offers.extend(figures(lesson, number, lang));
         offers.sort_by_key(|offer| !offer.is_scored);
@@ -137,13 +137,13 @@ fn questions(lesson: &Lesson, number: usize, lang: Lang) -> Vec<Offer> {
 }
 
 /// The quizzes on a lesson's page that have several questions.
-fn quizzes(lesson: &Lesson, lang: Lang) -> Vec<Offer> {
+fn quizzes(lesson: &Lesson, number: usize, lang: Lang) -> Vec<Offer> {
     let mut offers = Vec::new();
     for (name, embed) in lesson.embeds().unwrap_or_default() {
         let Embed::Quiz(quiz) = embed else { continue };
         let count = quiz.items.len();
         if count > 1 && lesson.prose(lang).shown("quiz").any(|id| id == quiz.id) {
-            let kind = say!(lang, zh: "一组{count}道题", en: "A quiz of {count} questions");
+            let kind = say!(lang, zh: "测验{number}，共{count}题", en: "Quiz {number}, with {count} questions");
             let path = format!("{}/{name}", lesson.id);
             offers.push(Offer::new(path, &kind, &opening(&quiz.items[0], lang), true, lang));
         }
