@@ -8,7 +8,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 21] = [
+const FOLDERS: [&str; 22] = [
     "src",
     "tests",
     "examples",
@@ -27,6 +27,7 @@ const FOLDERS: [&str; 21] = [
     "web/modules",
     "web/playground",
     "web/server",
+    "web/block",
     "web/site",
     "web/loader",
     "web/worker",

@@ -60,7 +60,9 @@ test("a wrong name or lesson lists the right ones, and each frame has its own ti
   await course.open(host(baseURL, ...parts, 'lesson="2-timeline"', 'lesson="02-timeline" name="seed" title="Mine"'));
   await expect(page.getByRole("alert")).toHaveText([/names are: .*case-seed.* check,/, /lessons are: .*02-timeline/]);
   await expect(page.locator("iframe").first()).toHaveAttribute("title", /fencing token.*\(seed\)/);
-  const titles = await page.locator("iframe").evaluateAll((frames) => frames.map((frame) => frame.title));
+  const titles = await page
+    .locator("iframe")
+    .evaluateAll((frames) => frames.map((frame) => frame.getAttribute("title")));
   expect(new Set(titles).size).toBe(5);
   expect(titles.at(-1)).toBe("Mine");
 });

@@ -23,7 +23,7 @@ export function fillRoot(root: ShadowRoot, page: HTMLElement, onColourChange: ()
 
   // mdBook and slides turn the page at an arrow key, and can't see that a control in a shadow root has the focus.
   page.addEventListener("keydown", (event) => {
-    const isOnControl = isElement(event.target) && event.target.matches("input, [role=slider]");
+    const isOnControl = isElement(event.target) && event.target.matches("input, [role=slider], .fl-quiz *");
     if (isOnControl && event.key.startsWith("Arrow")) event.stopPropagation();
   });
 }

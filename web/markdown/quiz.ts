@@ -46,7 +46,23 @@ export function renderQuiz(text: string, meta: string, options: FencelabMarkdown
   }
 
   const quiz = element("fencelab-quiz", { ...attributes, text, style: HOST }, printedQuiz(printed));
-  return { kind: "element", element: quiz, warnings: warnings.map(warning) };
+  return {
+    kind: "element",
+    element: quiz,
+    warnings: [...misspeltAttributes(meta, isChinese), ...warnings.map(warning)],
+  };
+}
+
+// With `attempt=first`, every try would count.
+function misspeltAttributes(meta: string, isChinese: boolean): Warning[] {
+  const unknown = [...meta.matchAll(/(?:^|\s)([\w-]+)=/g)].filter(([, name = ""]) => !ATTRIBUTES.includes(name));
+  const known = ATTRIBUTES.join(", ");
+  return unknown.map(([, name]) => ({
+    line: 0,
+    message: isChinese
+      ? `不认识\`${name}\`，已忽略。可用的是${known}`
+      : `\`${name}\` is ignored. A quiz takes ${known}`,
+  }));
 }
 
 export function renderMisspeltQuiz(language: string, text: string, options: FencelabMarkdownOptions): Rendered {

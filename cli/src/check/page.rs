@@ -12,7 +12,7 @@ use fencelab::{
 };
 use fencelab_block::{
     Mistake, MistakeKind, QuizBlock,
-    page::{CodeBlock, QUIZ, TIMELINE, code_blocks},
+    page::{CodeBlock, QUIZ, TIMELINE, code_blocks, stray_fences},
 };
 use fencelab_diagram::controls::element_setup;
 use fencelab_lesson::question::Kind;
@@ -31,9 +31,22 @@ pub fn is_page(file: &Path, text: &str) -> bool {
 pub fn check(file: &Path, text: &str, answer: &mut Answer, lang: Lang) -> bool {
     let mut page = Page { name: files::name(file), answer, lang };
     let mut has_blocks = false;
+    for line in stray_fences(text) {
+        let message = say!(lang,
+            zh: "Markdown不把这里当成代码块：请在它上面空一行，并且用半角的~~~",
+            en: "Markdown doesn't read this as a code block: leave an empty line above it, and type plain ~~~");
+        page.say(line, UNREADABLE, &message);
+        has_blocks = true;
+    }
     for block in code_blocks(text) {
         let language = &block.fence.language;
         match language.as_str() {
+            QUIZ if !block.is_closed => {
+                let message = say!(lang,
+                    zh: "这个测验没有结束：请在末尾再写一行和开头一样的~~~",
+                    en: "this quiz never ends: close it with the same ~~~ that it begins with");
+                page.say(block.line, UNREADABLE, &message);
+            }
             QUIZ => page.quiz(&block),
             TIMELINE => page.timeline(&block),
             _ if block.fence.misspells_quiz() => {

@@ -57,3 +57,18 @@ fn a_page_without_blocks_passes_only_beside_one_that_has_some() {
         (Some(0), "1.md: all 1 expectations met\n".to_owned())
     );
 }
+
+#[test]
+fn no_quiz_is_skipped_in_silence() {
+    let quiz = "~~~fencelab-quiz\nWho?\n- [x] A\n- [ ] B\n~~~\n";
+    for (second, status, said) in [
+        (format!("<details>\n{quiz}"), 2, "1.md:8: Markdown doesn't read this"),
+        (quiz.replace('~', "～"), 2, "1.md:7: Markdown doesn't read this"),
+        (quiz.replace("-quiz", " quiz"), 2, "1.md:7: there is no language"),
+        (quiz.replace("B\n~~~", "B\n\nMore notes."), 2, "1.md:7: this quiz never ends"),
+        (format!("<!--\n{quiz}-->\n\n````md\n{quiz}````"), 0, "1.md:1: no mistakes"),
+    ] {
+        let (code, out) = check("page-skipped", &[&format!("{quiz}\n{second}")]);
+        assert!(code == Some(status) && out.contains(said), "{second}: {code:?} {out}");
+    }
+}

@@ -228,6 +228,7 @@ test("ten share one module, also with the script twice and beside embed.js", asy
     "--bundle",
     '--define:SITE_LANGS=["en"]',
     "--define:SITE_PARTS={}",
+    "--define:SITE_LESSONS=[]",
     `--outfile=${join(place, "embed.js")}`,
   ];
   output(tool("web", "esbuild"), embed, root);

@@ -26,11 +26,13 @@ const HOSTILE = `~~~fencelab-quiz
 `;
 
 for (const [name, render] of Object.entries(RENDERERS)) {
-  test(`${name}: a quiz reads without scripts, and doesn't give its answer away`, () => {
+  test(`${name}: a quiz reads without scripts, and doesn't give its answer away`, (context) => {
+    const warn = context.mock.method(console, "warn", () => {});
     const html = render(WITH_FIX.replace("quiz\n", "quiz id=week7 attempts=first onclick=x\n"), { strict: true });
     const quiz = JSDOM.fragment(html).querySelector("fencelab-quiz#week7[attempts=first]:not([lang], [onclick])");
     for (const words of ["Is your colleague right?", "    save(price)", "“We've just", "Yes. A has ten", "No. However"])
       assert.ok(quiz.textContent.includes(words), words);
+    assert.match(warn.mock.calls[0].arguments[0], /^post\.md:1: `onclick` is ignored/);
     assert.doesNotMatch(quiz.innerHTML, /\[x]|A pause fits|Only the database|renew-first|token|acquire/);
     assert.match(JSDOM.fragment(render(TWO)).textContent, /同事说得对吗.*不对。读完以后.*第2题/s);
   });
@@ -38,7 +40,7 @@ for (const [name, render] of Object.entries(RENDERERS)) {
   test(`${name}: a mistake has its line, and fails a strict build`, (context) => {
     const warn = context.mock.method(console, "warn", () => {});
     const page = JSDOM.fragment(render(WRONG_KEY));
-    assert.match(page.querySelector("[role=note]").textContent, /^Line 10: .*says yes/);
+    assert.match(page.querySelector("[role=note]").textContent, /^Line 10 of this quiz: .*says yes/);
     assert.equal(page.querySelector("fencelab-quiz, pre"), null);
     assert.match(warn.mock.calls[0].arguments[0], /^post\.md:15: .*says yes/);
 
@@ -216,7 +218,7 @@ test("code blocks start when the page asks, also beside the element's own script
 
   await showsOutcome(tab.locator("fencelab-timeline"), "overwritten");
   await hasStatus(quizzes.first(), "failed");
-  assert.match((await heard())[0].message, /^Line 10: .*says yes/);
+  assert.match((await heard())[0].message, /^Line 10 of this quiz: .*says yes/);
   await answer(quizzes.nth(1), "a");
   assert.equal(await quizzes.nth(1).locator("img, a:not([href^=https])").count(), 0);
   await answer(quizzes.last(), "a");
@@ -237,10 +239,11 @@ test("the keyboard answers, no arrow key turns the page, and paper has all quest
     '<script>document.addEventListener("keydown", ({ key }) => key.startsWith("Arrow") && heard.push(key))</script>';
   const { tab, quizzes: quiz, heard } = await open(context, RENDERERS.remark(TWO) + SCRIPT + turns);
   await quiz.locator("input").first().press("ArrowRight");
-  assert.deepEqual(await heard(), []);
   await tab.keyboard.press("Tab");
   await tab.keyboard.press("Enter");
   await quiz.locator(".fl-feedback-part:focus").waitFor({ state: "attached" });
+  await tab.keyboard.press("ArrowRight");
+  assert.ok(!(await heard()).includes("ArrowRight"));
 
   await tab.emulateMedia({ media: "print" });
   assert.equal(await quiz.locator(".fl-choice:visible").count(), 5);

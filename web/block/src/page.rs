@@ -2,7 +2,10 @@
 
 pub use crate::markdown::fence::Fence;
 
-use crate::markdown::typed::{unindented, with_plain_line_ends};
+use crate::markdown::{
+    fence::is_closed,
+    typed::{half_width, unindented, with_plain_line_ends},
+};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
 /// The language of a quiz's block.
@@ -21,13 +24,15 @@ pub struct CodeBlock {
     pub fence: Fence,
     /// What stands between the fences.
     pub text: String,
+    /// Whether it has its second fence. Otherwise, it has taken in the rest of the page.
+    pub is_closed: bool,
 }
 
 impl Fence {
     /// Whether its language was probably meant to be [`QUIZ`].
     #[must_use]
     pub fn misspells_quiz(&self) -> bool {
-        self.language != QUIZ && strsim::osa_distance(&self.language, QUIZ) <= 2
+        self.language == "fencelab" || (1..=2).contains(&strsim::osa_distance(&self.language, QUIZ))
     }
 }
 
@@ -35,6 +40,34 @@ impl Fence {
 #[must_use]
 pub fn code_blocks(page: &str) -> Vec<CodeBlock> {
     blocks_below(&with_plain_line_ends(page), 0, 0)
+}
+
+/// The lines that look like the start of a quiz, but begin no code block, as right below an HTML tag.
+#[must_use]
+pub fn stray_fences(page: &str) -> Vec<usize> {
+    let blocks = code_blocks(page);
+    let is_in_block = |line| {
+        blocks
+            .iter()
+            .any(|block| (block.line..=block.line + block.text.lines().count()).contains(&line))
+    };
+
+    let mut stray = Vec::new();
+    let mut is_in_comment = false;
+    for (number, line) in (1..).zip(with_plain_line_ends(page).lines()) {
+        let typed: String =
+            line.trim_start_matches([' ', '\t', '>']).chars().map(half_width).collect();
+        let is_fence = typed.starts_with("~~~") || typed.starts_with("```");
+        let info = typed.trim_start_matches(['~', '`']);
+        if is_fence && Fence::read(info).language == QUIZ && !is_in_comment && !is_in_block(number)
+        {
+            stray.push(number);
+        }
+        if line.contains("<!--") || line.contains("-->") {
+            is_in_comment = line.rfind("<!--") > line.rfind("-->");
+        }
+    }
+    stray
 }
 
 /// `lines_above` is the number of lines that the page has above this text.
@@ -57,9 +90,12 @@ fn blocks_below(text: &str, lines_above: usize, depth: usize) -> Vec<CodeBlock> 
         }
 
         match kind {
-            CodeBlockKind::Fenced(info) => {
-                blocks.push(CodeBlock { line: above + 1, fence: Fence::read(&info), text: code })
-            }
+            CodeBlockKind::Fenced(info) => blocks.push(CodeBlock {
+                line: above + 1,
+                fence: Fence::read(&info),
+                text: code,
+                is_closed: is_closed(&text[range]),
+            }),
             // MkDocs indents what is inside a callout or a tab.
             CodeBlockKind::Indented if depth < CALLOUTS_MAX => {
                 blocks.extend(blocks_below(&unindented(&code), above, depth + 1));

@@ -50,6 +50,6 @@ export function quotedLine({ line }: Remark, text: string): string {
 
 // A remark as a page shows it.
 export function asMistake(remark: Remark, text: string, isChinese: boolean): Mistake {
-  const place = isChinese ? `第${remark.line}行：` : `Line ${remark.line}: `;
+  const place = isChinese ? `测验的第${remark.line}行：` : `Line ${remark.line} of this quiz: `;
   return [place + remark.message, quotedLine(remark, text), ""];
 }

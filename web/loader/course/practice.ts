@@ -26,7 +26,7 @@ export async function practice(): Promise<Island | undefined> {
   const items = quiz.items.map((item) => variantOf(item, variants, round));
   const old = document.querySelector<Island>("fencelab-quiz.review");
   if (!old) return undefined;
-  const island = document.createElement("fencelab-quiz") as Island;
+  const island = document.createElement(old.localName) as Island;
   [island.className, island.lang] = [old.className, old.lang];
   island.dataset["props"] = JSON.stringify({ ...props, round, quiz: { items } });
   old.replaceWith(island);

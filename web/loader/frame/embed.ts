@@ -2,7 +2,7 @@
 // frame, fits its height, follows the page's theme, reports its status, and dispatches the events "answer", "score" and "change".
 
 import type { FencelabScore } from "fencelab/quiz";
-import { notFoundMessage } from "./not-found";
+import { isUnknownPart, notFoundMessage } from "./not-found";
 import { warnOfAttribute } from "./options";
 import type { StatusMessage } from "./report-status";
 import { isEager, setStatus } from "./status";
@@ -146,7 +146,7 @@ class Figure extends HTMLElement {
     this.#silence = setTimeout(() => this.#showNotFound(), SILENCE_MS);
   };
 
-  // The frame stays, since a page whose script didn't load can still be read.
+  // The frame stays, since a page whose script didn't load can still be read. That of a wrong name is only a 404.
   #showNotFound(): void {
     if (this.#note?.isConnected) return;
     const lang = langOf(this);
@@ -156,6 +156,7 @@ class Figure extends HTMLElement {
     this.#note.setAttribute("role", "alert");
     this.#note.style.cssText = NOTE_STYLE;
     this.prepend(this.#note);
+    if (isUnknownPart(this)) this.#frame.style.height = "0";
     setStatus(this, { reason: "not-found", message });
   }
 

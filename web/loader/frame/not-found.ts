@@ -2,7 +2,8 @@
 
 import type { Lang } from "../page/notes";
 
-// The names of each lesson's parts. The site's generator puts them in front of `embed.js`.
+// The site's generator puts these in front of `embed.js`: its lessons, and the names of each page's parts.
+declare const SITE_LESSONS: string[];
 declare const SITE_PARTS: Record<string, string[]>;
 
 const WORDS = {
@@ -19,12 +20,23 @@ const WORDS = {
 };
 
 export function notFoundMessage(element: Element, { origin, pathname }: URL, lang: Lang): string {
-  const lines = [WORDS[lang].check + origin + pathname];
-  if (!element.getAttribute("link")) {
-    const name = element.getAttribute("name");
-    const names = new Map(Object.entries(SITE_PARTS)).get(element.getAttribute("lesson") ?? "");
-    if (!names) lines.push(WORDS[lang].lessons + Object.keys(SITE_PARTS).join(", "));
-    else if (name && !names.includes(name)) lines.push(WORDS[lang].names + names.join(", "));
+  const check = WORDS[lang].check + origin + pathname;
+  const names = namesOf(element);
+  if (isUnknownPart(element)) {
+    const list = names
+      ? WORDS[lang].names + names.join(", ")
+      : WORDS[lang].lessons + Object.keys(SITE_PARTS).join(", ");
+    return `${check}\n${list}`;
   }
-  return lines.join("\n");
+  return names || element.getAttribute("link") ? check : `${check}\n${WORDS[lang].lessons}${SITE_LESSONS.join(", ")}`;
+}
+
+// Whether the element names a part that the site doesn't have.
+export function isUnknownPart(element: Element): boolean {
+  const name = element.getAttribute("name");
+  return !element.getAttribute("link") && Boolean(name) && !namesOf(element)?.includes(name ?? "");
+}
+
+function namesOf(element: Element): string[] | undefined {
+  return new Map(Object.entries(SITE_PARTS)).get(element.getAttribute("lesson") ?? "");
 }

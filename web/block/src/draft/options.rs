@@ -108,7 +108,7 @@ impl DraftOption {
                 self.line,
                 bilingual!(
                     zh: "这个选项认为同事说得对吗？请用“对。”或“不对。”开头（Yes、No也可以）",
-                    en: "does this option agree with the colleague? Begin it with “Yes.” or “No.”",
+                    en: "does this option agree with the colleague? Its very first word has to be “Yes.” or “No.” (对 or 不对)",
                 ),
             )
         })

@@ -84,6 +84,7 @@ impl Draft {
             }
         };
 
+        embolden_title(&mut above);
         let stem = passages::of(above)?;
         if stem.is_empty() && claim.is_none() {
             let message = bilingual!(zh: "这道题没有题干：请写在选项的上面", en: "these options have no question: write it above them");
@@ -137,6 +138,14 @@ fn take_id(nodes: &mut Vec<Node>) -> Result<Option<String>, Mistake> {
         nodes.remove(0);
     }
     Ok(attributes.id)
+}
+
+/// A heading that stands alone is the question itself.
+fn embolden_title(stem: &mut [Node]) {
+    let [Node { kind: NodeKind::Heading(spans), .. }, _, ..] = stem else { return };
+    for span in spans {
+        span.is_strong = true;
+    }
 }
 
 fn listings(nodes: &[Node]) -> String {

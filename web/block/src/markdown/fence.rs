@@ -1,4 +1,4 @@
-//! Reads the first line of a code block: its language, and words such as `fix` or `ask="How long?"`.
+//! Reads the fences of a code block: its language, and words such as `fix` or `ask="How long?"`.
 
 use super::typed::half_width;
 
@@ -38,6 +38,13 @@ impl Fence {
     pub fn value(&self, name: &str) -> Option<&str> {
         self.words.iter().rfind(|word| word.name == name)?.value.as_deref()
     }
+}
+
+/// Whether the source of a fenced code block ends with a fence.
+pub fn is_closed(source: &str) -> bool {
+    let mut lines = source.trim_end().lines();
+    let signs = lines.next().and_then(|first| first.trim_start().get(..3)).unwrap_or_default();
+    lines.last().is_some_and(|last| last.ends_with(signs))
 }
 
 /// Spaces or commas separate the words. There may be spaces around a `=`.

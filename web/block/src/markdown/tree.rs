@@ -1,7 +1,7 @@
 //! Sorts the Markdown parser's events into paragraphs, lists, quotations and code, each with its line.
 
 use super::{
-    fence::Fence,
+    fence::{Fence, is_closed},
     text::{SpanWriter, without_comments},
 };
 use crate::{limits::DEPTH_MAX, mistake::Mistake};
@@ -140,8 +140,7 @@ impl Reader<'_> {
 
     /// An unclosed listing is nearly always the end of the whole block, since both had three backticks.
     fn check_closed(&self, range: Range<usize>) -> Result<(), Mistake> {
-        let last = self.text[range.clone()].trim_end().lines().skip(1).last().unwrap_or_default();
-        if last.ends_with("```") || last.ends_with("~~~") {
+        if is_closed(&self.text[range.clone()]) {
             return Ok(());
         }
         Err(Mistake::new(

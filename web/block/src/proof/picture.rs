@@ -13,22 +13,24 @@ use fencelab::{
     sim::EventKind,
     timeline::parse,
 };
-use fencelab_lesson::question::{FixEvidence, Proof, ProofPicture};
+use fencelab_lesson::{
+    Words,
+    question::{FixEvidence, Proof},
+};
 
 /// For a wrong claim, a timeline as written if that shows the harm, and otherwise the explorer's failing order. For a
 /// right one, an order that holds. `None` if the harm has no timeline.
 #[must_use]
-pub fn picture_of_claim(proof: &Proof, tried: &Tried) -> Option<ProofPicture> {
+pub fn picture_of_claim(proof: &Proof, tried: &Tried) -> Option<String> {
     let is_timeline = tried.game.is_none();
-    let timeline = match tried.answer {
-        Answer::Safe => order_that_holds(proof),
+    match tried.answer {
+        Answer::Safe => Some(order_that_holds(proof)),
         Answer::Broken if is_timeline && is_broken(&proof.text, proof.property.as_deref()) => {
-            proof.text.clone()
+            Some(proof.text.clone())
         }
-        Answer::Broken => failing_order(tried)?,
-        Answer::Stopped | Answer::NothingToBreak => return None,
-    };
-    Some(ProofPicture::new(timeline))
+        Answer::Broken => failing_order(tried),
+        Answer::Stopped | Answer::NothingToBreak => None,
+    }
 }
 
 fn failing_order(tried: &Tried) -> Option<String> {
@@ -49,13 +51,12 @@ fn failing_order(tried: &Tried) -> Option<String> {
 
 /// The accident with the fix, as far as that allows. `accident` is the claim's picture.
 #[must_use]
-pub fn picture_of_fix(evidence: &FixEvidence, accident: Option<&ProofPicture>) -> ProofPicture {
+pub fn picture_of_fix(evidence: &FixEvidence, accident: Option<&Words>) -> String {
     let promise = Promise::of(evidence);
-    let replayed = accident.and_then(|accident| replayed(evidence, &accident.timeline.en));
-    let timeline = replayed
+    let replayed = accident.and_then(|accident| replayed(evidence, &accident.en));
+    replayed
         .filter(|text| promise.applies_to(text) && !promise.is_broken_by(text))
-        .unwrap_or_else(|| order_that_holds(&evidence.with));
-    ProofPicture::new(timeline)
+        .unwrap_or_else(|| order_that_holds(&evidence.with))
 }
 
 /// The steps of the explorer's accident with the fix's locks and stores, if the fix changes nothing else in a timeline.

@@ -6,20 +6,20 @@ use crate::{
     mistake::Mistake,
     proof::{
         Remark, Spot, Trial, Tried, picture_of_claim, picture_of_fix,
-        promise::{goal_lines, with_goals_of},
+        promise::{goal_lines, is_broken, with_goals_of},
         turns::{self, Cost, ProgramWorkers},
     },
 };
 use fencelab::{
     Headline,
-    explore::Answer,
+    explore::{Answer, program_of},
     program::Document,
     timeline::parse,
-    wording::{self, Lang},
+    wording,
 };
 use fencelab_lesson::{
     Words, bilingual,
-    question::{Claim, Fix, FixEvidence, Proof, ProofPicture},
+    question::{Claim, Fix, FixEvidence, Proof},
 };
 
 pub struct Prover<'a> {
@@ -51,8 +51,19 @@ impl<'a> Prover<'a> {
         if is_true != claim.is_true() {
             return Err(Mistake::untrue(key_line, wrong_key(is_true, picture.as_ref())));
         }
-        // For needless caution, a belief's own figure says more than code that holds.
-        claim.picture = picture.map(|picture| ProofPicture { comes_first: !is_true, ..picture });
+        if is_true && worker_count(&Document::parse(&draft.text)) < 2 {
+            return Err(Mistake::unproved(
+                draft.line,
+                bilingual!(
+                    zh: "只有一个worker，没有谁会和它冲突，所以什么也没证明：请再加一个",
+                    en: "a single worker has nobody to get in its way, so this proves nothing: add a second one",
+                ),
+            ));
+        }
+        if !is_true {
+            self.warnings.extend(goal_missed_in_turns(draft));
+        }
+        claim.picture = picture.map(Words::from);
         Ok(())
     }
 
@@ -97,7 +108,7 @@ impl<'a> Prover<'a> {
 
         self.pass_on_warnings(&mut tried, draft);
         let picture = picture_of_fix(&evidence, claim.picture.as_ref());
-        Ok(Fix { picture: Some(picture), evidence, ..fix })
+        Ok(Fix { picture: Some(picture.into()), evidence, ..fix })
     }
 
     /// Checks that a proof can be read, is small enough to search and to draw, and meets its own `expect` lines.
@@ -119,9 +130,7 @@ impl<'a> Prover<'a> {
         if let Some(error) = document.errors().next() {
             return Err(placed(Remark::of_diagnostic(error), draft));
         }
-        let clients = document.parsed.timeline.cast.clients.len();
-        if document.program.as_ref().map_or(clients, |program| program.workers.len()) > WORKERS_MAX
-        {
+        if worker_count(&document) > WORKERS_MAX {
             return too_large(bilingual!(zh: "{WORKERS_MAX}个worker", en: "{WORKERS_MAX} workers"));
         }
 
@@ -232,7 +241,24 @@ fn placed(Remark { spot, message }: Remark, draft: &DraftProof) -> Mistake {
     }
 }
 
-fn wrong_key(is_true: bool, picture: Option<&ProofPicture>) -> Words {
+fn worker_count(document: &Document) -> usize {
+    let clients = document.parsed.timeline.cast.clients.len();
+    document.program.as_ref().map_or(clients, |program| program.workers.len())
+}
+
+/// A warning for a goal that may be mistyped, and would then make any claim wrong.
+fn goal_missed_in_turns(draft: &DraftProof) -> Option<Mistake> {
+    let parsed = Document::parse(&draft.text).parsed;
+    let first_goal = parsed.goals().first()?.line as usize;
+    let in_turns = with_goals_of(&draft.text, &program_of(&parsed)?.in_turn());
+    let Words { zh, en } = harm_in(Some(&in_turns));
+    is_broken(&in_turns, None).then(|| Mistake::new(draft.line + 1 + first_goal, bilingual!(
+        zh: "即使轮流执行也达不到目标，和并发无关：目标有没有写错？{zh}",
+        en: "a goal is missed even when the workers take turns, so no race is needed: is it typed right? {en}",
+    )))
+}
+
+fn wrong_key(is_true: bool, picture: Option<&String>) -> Words {
     if is_true {
         return bilingual!(
             zh: "`[x]`标的选项说同事错了，可证明在任何顺序下都不出问题：请改答案，或者改证明",
@@ -247,9 +273,9 @@ fn wrong_key(is_true: bool, picture: Option<&ProofPicture>) -> Words {
 }
 
 /// The headline of a failing order.
-fn harm_in(picture: Option<&ProofPicture>) -> Words {
+fn harm_in(picture: Option<&String>) -> Words {
     let Some(picture) = picture else { return Words::default() };
-    let parsed = parse(picture.timeline.in_lang(Lang::En));
+    let parsed = parse(picture);
     let headline = Headline::of(&parsed, &fencelab::run(&parsed.timeline));
     Words::of(|lang| wording::headline(&headline, &parsed.timeline.cast, lang))
 }

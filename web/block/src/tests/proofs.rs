@@ -22,7 +22,7 @@ fn with_fix(claim: &str, fence: &str, proof: &str) -> String {
 }
 
 fn picture(text: &str) -> String {
-    claim(text).picture.expect("a picture").timeline.en
+    claim(text).picture.expect("a picture").en
 }
 
 #[test]
@@ -67,6 +67,21 @@ fn a_proof_that_decides_nothing_or_misses_its_own_expectation_is_a_mistake() {
 }
 
 #[test]
+fn a_goal_that_no_order_meets_gets_a_warning_and_one_worker_proves_nothing() {
+    let mistyped = read(&about("program", &format!("{COUNTER}finally Count = 20\n")));
+    assert!(
+        told(&mistyped.expect("it's missed").warnings)
+            .starts_with("14: a goal is missed even when")
+    );
+
+    let alone = changed(
+        &about("program", &COUNTER.replace("A, B", "A")),
+        &[("[ ] Yes", "[x] Yes"), ("[x] No", "[ ] No")],
+    );
+    assert_mistake(&alone, "```program", "a single worker");
+}
+
+#[test]
 fn the_picture_shows_the_harm() {
     let written = claim(&readme()[0]).proof.text;
     assert_eq!(picture(&readme()[0]), written);
@@ -93,7 +108,7 @@ fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
         [fix.promise.en, fix.limit.en],
         ["A still wakes up and writes, but never over B's price.", "One write a grant."]
     );
-    assert_eq!(fix.picture.expect("a picture").timeline.en, fix.evidence.with.text);
+    assert_eq!(fix.picture.expect("a picture").en, fix.evidence.with.text);
 
     for (piece, by) in
         [(" if lock", "if lock"), ("```diff\n", "```diff\n--- a/x\n+++ b/x\n@@ -1 +1 @@\n")]
@@ -113,7 +128,7 @@ fn a_fix_shows_a_late_write_although_its_proof_has_none() {
     for (text, expected) in
         [(lucky, "expect S = \"price 95\""), (atomic, "expect non-holder-write-accepted violated")]
     {
-        let timeline = claim(&text).fix.and_then(|fix| fix.picture).expect("a picture").timeline.en;
+        let timeline = claim(&text).fix.and_then(|fix| fix.picture).expect("a picture").en;
         assert!(timeline.contains("pause") && !timeline.contains("pause 1s"), "{timeline}");
         assert_eq!(holds(&timeline, expected), Ok(true), "{timeline}");
     }

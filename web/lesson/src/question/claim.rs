@@ -1,11 +1,6 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::{
-    choice::Choice,
-    fix::Fix,
-    proof::{Proof, ProofPicture},
-    texts::Texts,
-};
+use super::{choice::Choice, fix::Fix, proof::Proof, texts::Texts};
 use crate::text::{Colours, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -23,9 +18,9 @@ pub struct Claim<Text = Words> {
     pub is_pseudocode: bool,
     /// The figure that follows the right answer, as `PAGE/NAME`.
     pub figure: Option<String>,
-    /// What is shown in place of that figure.
+    /// Without such a figure, an order of the proof, as a timeline.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub picture: Option<ProofPicture<Text>>,
+    pub picture: Option<Text>,
     /// What makes up for a wrong claim, if its author has written that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fix: Option<Box<Fix<Text>>>,
@@ -94,7 +89,7 @@ impl Claim {
             colours: self.colours.clone(),
             is_pseudocode: self.is_pseudocode,
             figure: self.figure.clone(),
-            picture: self.picture.as_ref().map(|picture| picture.in_lang(lang)),
+            picture: self.picture.as_ref().map(|picture| picture.to_lang(lang)),
             fix: self.fix.as_ref().map(|fix| Box::new(fix.in_lang(lang))),
             proof: self.proof.clone(),
             options: options.collect(),

@@ -1,9 +1,6 @@
 //! The fix of a wrong claim: a second claim about the changed code, which holds.
 
-use super::{
-    proof::{Proof, ProofPicture},
-    texts::Texts,
-};
+use super::{proof::Proof, texts::Texts};
 use crate::text::Words;
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
@@ -23,9 +20,9 @@ pub struct Fix<Text = Words> {
     pub link: Option<String>,
     /// The figure of the same accident with the change, as `PAGE/NAME`.
     pub figure: Option<String>,
-    /// What is shown in place of that figure.
+    /// Without such a figure, an order of the proof, as a timeline.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub picture: Option<ProofPicture<Text>>,
+    pub picture: Option<Text>,
     /// What only the build has.
     #[serde(skip)]
     pub evidence: FixEvidence,
@@ -58,7 +55,7 @@ impl Fix {
             limit: self.limit.to_lang(lang),
             link: self.link.clone(),
             figure: self.figure.clone(),
-            picture: self.picture.as_ref().map(|picture| picture.in_lang(lang)),
+            picture: self.picture.as_ref().map(|picture| picture.to_lang(lang)),
             evidence: self.evidence.clone(),
         }
     }

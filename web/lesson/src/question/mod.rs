@@ -26,5 +26,5 @@ pub use claim::{Claim, ClaimOption};
 pub use fix::{Fix, FixEvidence};
 pub use goal::Goal;
 pub use order::{Order, Step};
-pub use proof::{Proof, ProofPicture};
+pub use proof::Proof;
 pub use quiz::{Answer, Kind, Question, Quiz};

@@ -184,7 +184,7 @@ fn add_chinese(question: &mut Question, mut chinese: Question) {
     for (picture, other) in
         claim.picture.iter_mut().zip(translation.picture).chain(own_fix.zip(other_fix))
     {
-        picture.timeline.zh = other.timeline.en;
+        picture.zh = other.en;
     }
 }
 

@@ -155,7 +155,13 @@ fn embed_script(script: &[u8], book: &Book) -> Result<Vec<u8>, Problem> {
     if !book.levels.is_empty() {
         parts.insert("levels", book.levels.iter().map(|filed| filed.id().to_owned()).collect());
     }
-    let start = format!("{{const SITE_LANGS={},SITE_PARTS={};\n", json!(book.langs), json!(parts));
+    let langs = json!(book.langs);
+    let parts = json!(parts);
+    let lessons = json!(Vec::from_iter(book.packaged().map(|lesson| &lesson.id)));
+    let start = format!(
+        "{{const SITE_LANGS={langs},SITE_PARTS={parts},SITE_LESSONS={lessons};
+"
+    );
     Ok([start.as_bytes(), script, b"}\n"].concat())
 }
 

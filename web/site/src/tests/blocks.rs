@@ -38,7 +38,7 @@ fn a_block_is_a_quiz_with_its_embeds_and_its_review() {
     assert!(site["en/review/review.json"].contains("01-first-q1"));
 
     let data: Value = serde_json::from_str(&site["en/01-first/quiz-quiz-1.json"]).expect("JSON");
-    let picture = &data["quiz"]["items"][0]["claim"]["picture"]["timeline"];
+    let picture = &data["quiz"]["items"][0]["claim"]["picture"];
     assert!(picture.as_str().is_some_and(|text| text.contains("pause 15s")));
     assert!(data["beliefs"]["renew-first"].is_object());
 }

@@ -199,7 +199,7 @@ fn without_a_figure_the_proof_is_the_picture() {
         let changes = [no_figure, (PROOF, proof)];
         assert_eq!(problems("pictured", &changes), "");
         let data = quiz_data(&lessons("pictured", &changes));
-        let timeline = data["quiz"]["items"][0]["claim"]["picture"]["timeline"].to_string();
+        let timeline = data["quiz"]["items"][0]["claim"]["picture"].to_string();
         assert!(timeline.contains(shown) && !timeline.contains("worker"), "{timeline}");
     }
     let sql = problems("pictured", &[no_figure, (PROOF, "proof = 'oversold.sql'")]);

@@ -14,7 +14,7 @@ use fencelab_lesson::{
     Words, bilingual,
     question::{
         Change, ChangeKind, Choose, ChooseKind, Claim, Controls, Dragged, Kind, Offer, Order,
-        Proof, ProofPicture, Question, Step, plan,
+        Proof, Question, Step, plan,
     },
 };
 use serde::Deserialize;
@@ -247,7 +247,7 @@ impl QuestionFile {
             colours: highlight::of_listings(listings.map(|listing| (listing, language.as_str()))),
             code,
             is_pseudocode: !(proof.is_sql && has_run),
-            picture: if self.figure.is_none() { picture_of(&proof) } else { None },
+            picture: if self.figure.is_none() { picture_of(&proof).map(Words::from) } else { None },
             figure: self.figure.take(),
             fix: None,
             proof,
@@ -298,8 +298,8 @@ impl QuestionFile {
 }
 
 /// `None` also for a proof with a mistake, which the check reports.
-fn picture_of(proof: &Proof) -> Option<ProofPicture> {
-    static FOUND: Memo<Option<ProofPicture>> = Memo::new();
+fn picture_of(proof: &Proof) -> Option<String> {
+    static FOUND: Memo<Option<String>> = Memo::new();
     if proof.is_sql {
         return None;
     }

@@ -4,7 +4,7 @@ use super::{host::Timeline, props::QuestionProps};
 use fencelab::sim::EventId;
 use fencelab_lesson::{
     goes_wrong,
-    question::{Answer, Claim, Fix, Kind, ProofPicture},
+    question::{Answer, Claim, Fix, Kind},
 };
 use yew::prelude::*;
 
@@ -22,18 +22,18 @@ pub enum Source<'a> {
     Figure(&'a str),
     /// The text of a timeline.
     Timeline(&'a str),
-    /// An order of a proof.
-    Proof(&'a ProofPicture<String>),
+    /// The same for an order of a proof.
+    Proof(&'a str),
 }
 
 impl<'a> Source<'a> {
     /// The claim's own picture.
     pub fn of_claim(claim: &'a Claim<String>) -> Option<Self> {
-        claim.figure.as_deref().map(Self::Figure).or(claim.picture.as_ref().map(Self::Proof))
+        claim.figure.as_deref().map(Self::Figure).or(claim.picture.as_deref().map(Self::Proof))
     }
 
     pub fn of_fix(fix: &'a Fix<String>) -> Option<Self> {
-        fix.figure.as_deref().map(Self::Figure).or(fix.picture.as_ref().map(Self::Proof))
+        fix.figure.as_deref().map(Self::Figure).or(fix.picture.as_deref().map(Self::Proof))
     }
 
     /// A reader's edits are stored under `name`. A `promise` that isn't empty is the headline.
@@ -41,7 +41,7 @@ impl<'a> Source<'a> {
         match self {
             Self::Figure(figure) => props.quiz.host.figure(figure, name, promise),
             Self::Timeline(text) => Some(timeline(props, name, text, None)),
-            Self::Proof(ProofPicture { timeline, .. }) => Some(
+            Self::Proof(timeline) => Some(
                 props
                     .quiz
                     .host
@@ -67,14 +67,12 @@ impl<'a> Picture<'a> {
             Kind::Choose(choose) => timeline(&choose.option(choice)?.refute)
                 .or_else(of_belief)
                 .or_else(|| timeline(&choose.timeline)),
-            Kind::Claim(claim) => {
-                let of_proof = claim.picture.as_ref();
-                let first = of_proof.filter(|picture| picture.comes_first).map(Source::Proof);
-                first
-                    .or_else(of_belief)
-                    .or_else(|| figure(&claim.figure))
-                    .or(of_proof.map(Source::Proof))
-            }
+            Kind::Claim(claim) => match claim.picture.as_deref().map(Source::Proof) {
+                // For needless caution, a belief's figure says more than code that holds.
+                Some(of_proof) if claim.is_true() => of_belief().or(Some(of_proof)),
+                Some(of_proof) => Some(of_proof),
+                None => of_belief().or_else(|| figure(&claim.figure)),
+            },
             Kind::Change(_) | Kind::Order(_) => None,
         })?;
         let name = if question.is_right(choice) {
