@@ -295,6 +295,29 @@ for (const [engine, start] of Object.entries({ Firefox: startFirefox, WebKit: st
       await page.run(() => document.body.style.setProperty("color", "white"));
       await shows({ paper: "rgb(21, 23, 28)" });
     });
+
+    test("the npm package's quiz starts from a code block, and shows a wrong answer fail", async () => {
+      const script = new URL("quiz.js", pathToFileURL(process.env["FENCELAB_ELEMENT"] ?? ""));
+      const notes = readFileSync(join(import.meta.dirname, "../../../tests/cases/quizzes/renewed.right.md"), "utf8");
+      const block = `<pre class="fencelab-quiz">${notes.split(/^~~~.*\n/m)[1]}</pre>`;
+      const file = test.info().outputPath("notes.html");
+      writeFileSync(
+        file,
+        `<!doctype html><script src="${script}"></script><script>fencelabQuiz.startCodeBlocks()</script>${block}`,
+      );
+      await page.open(pathToFileURL(file).href);
+      for (const selector of ["input[value=a]", "[type=submit]:enabled"]) {
+        await page.until(async () => expect(await page.run(centreInQuiz, selector), selector).not.toBeNull());
+        await browser.moveTo((await page.run(centreInQuiz, selector)) ?? { x: 0, y: 0 });
+        await browser.down();
+        await browser.up();
+      }
+      await page.until(async () => expect(await page.run(centreInQuiz, "[data-outcome=overwritten]")).not.toBeNull());
+      expect(await page.run(() => document.querySelector("fencelab-quiz")?.score)).toMatchObject({
+        score: 0,
+        answered: 1,
+      });
+    });
   });
 }
 
@@ -338,4 +361,10 @@ function gapsIn(text: string): number {
   const spaced = span.getBoundingClientRect().width;
   span.style.setProperty("text-autospace", "no-autospace");
   return spaced - span.getBoundingClientRect().width;
+}
+
+// Runs in the page: where a part of the npm package's quiz is, if it's there.
+function centreInQuiz(selector: string): Point | null {
+  const box = document.querySelector("fencelab-quiz")?.shadowRoot?.querySelector(selector)?.getBoundingClientRect();
+  return box ? { x: Math.round(box.x + box.width / 2), y: Math.round(box.y + box.height / 2) } : null;
 }
