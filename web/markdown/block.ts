@@ -30,6 +30,6 @@ export function renderBlock(block: CodeBlock, options: FencelabMarkdownOptions):
 function renderLanguage({ language, meta, text }: CodeBlock, options: FencelabMarkdownOptions): Rendered | undefined {
   if (language === "timeline") return renderTimeline(text, meta, options);
   if (language.toLowerCase() === "fencelab-quiz") return renderQuiz(text, meta, options);
-  if (/^fence.?lab(.?q|$)/i.test(language)) return renderMisspeltQuiz(language, text, options);
+  if (/fence.?lab/i.test(language)) return renderMisspeltQuiz(language, text, options);
   return undefined;
 }

@@ -48,8 +48,8 @@ function passage(part: Passage): Element {
     case "list-item":
       return row(part.marker, part.spans.map(span));
     case "listing":
-      // Vue keeps the indentation only in a `<pre>`.
-      return element("pre", { style: LISTING }, part.code);
+      // Vue keeps the indentation only in a `<pre>`, and Docusaurus only in a `<code>` within that.
+      return element("pre", { style: LISTING }, element("code", {}, part.code));
   }
 }
 

@@ -12,7 +12,7 @@ use fencelab::{
 };
 use fencelab_block::{
     Mistake, MistakeKind, QuizBlock,
-    page::{CodeBlock, QUIZ, TIMELINE, code_blocks, stray_fences},
+    page::{CodeBlock, QUIZ, TIMELINE, Word, code_blocks, stray_fences},
 };
 use fencelab_diagram::controls::element_setup;
 use fencelab_lesson::question::Kind;
@@ -33,8 +33,8 @@ pub fn check(file: &Path, text: &str, answer: &mut Answer, lang: Lang) -> bool {
     let mut has_blocks = false;
     for line in stray_fences(text) {
         let message = say!(lang,
-            zh: "Markdown不把这里当成代码块：请在它上面空一行，并且用半角的~~~",
-            en: "Markdown doesn't read this as a code block: leave an empty line above it, and type plain ~~~");
+            zh: "Markdown不把这里当成代码块：请用半角的~~~{QUIZ}开头，并在它上面空一行",
+            en: "Markdown doesn't read this as a code block: begin it with a plain ~~~{QUIZ}, below an empty line");
         page.say(line, UNREADABLE, &message);
         has_blocks = true;
     }
@@ -89,6 +89,10 @@ impl Page<'_> {
     }
 
     fn quiz(&mut self, block: &CodeBlock) {
+        for word in block.fence.words.iter().filter(|word| is_misspelt(word)) {
+            let typed = format!("{}={}", word.name, word.value.as_deref().unwrap_or_default());
+            self.warn(block.line, &say!(self.lang, zh: "不认识`{typed}`，它不起作用", en: "`{typed}` is unknown, and is ignored"));
+        }
         match fencelab_block::read(&block.text) {
             Ok(quiz) => {
                 for warning in &quiz.warnings {
@@ -131,6 +135,17 @@ impl Page<'_> {
         let unmet = expectations.iter().find(|expected| !expected.passed);
         let (status, message) = text_line(&document, Explorer::new(Options::default()), lang);
         self.say(unmet.map_or(block.line, |unmet| unmet.line as usize + 1), status, &message);
+    }
+}
+
+/// Whether the plugins would ignore this attribute of a quiz (`web/markdown/quiz.ts`).
+fn is_misspelt(Word { name, value }: &Word) -> bool {
+    let Some(value) = value.as_deref().map(str::to_lowercase) else { return false };
+    match name.as_str() {
+        "attempts" => value != "first" && value != "best",
+        "theme" => value != "light" && value != "dark",
+        "id" | "lang" | "seed" => false,
+        _ => true,
     }
 }
 

@@ -15,8 +15,11 @@ fn check(name: &str, pages: &[&str]) -> (Option<i32>, String) {
         fs::write(&file, page).expect("it can be written");
         arguments.push(file.display().to_string());
     }
-    let (status, out, _) = fencelab(&Vec::from_iter(arguments.iter().map(String::as_str)), "");
-    (status, out.replace(&format!("{}{}", folder.display(), std::path::MAIN_SEPARATOR), ""))
+    let (status, out, err) = fencelab(&Vec::from_iter(arguments.iter().map(String::as_str)), "");
+    (
+        status,
+        (out + &err).replace(&format!("{}{}", folder.display(), std::path::MAIN_SEPARATOR), ""),
+    )
 }
 
 #[test]
@@ -64,6 +67,17 @@ fn no_quiz_is_skipped_in_silence() {
     for (second, status, said) in [
         (format!("<details>\n{quiz}"), 2, "1.md:8: Markdown doesn't read this"),
         (quiz.replace('~', "～"), 2, "1.md:7: Markdown doesn't read this"),
+        (
+            "<fencelab-quiz>\nWho?\n</fencelab-quiz>".to_owned(),
+            2,
+            "1.md:7: Markdown doesn't read this",
+        ),
+        (
+            quiz.replace("quiz", "quiz attempt=first"),
+            0,
+            "1.md:7: warning: `attempt=first` is unknown",
+        ),
+        (quiz.replace("fencelab-quiz", "{.fencelab-quiz}"), 2, "1.md:7: there is no language"),
         (quiz.replace("-quiz", " quiz"), 2, "1.md:7: there is no language"),
         (quiz.replace("B\n~~~", "B\n\nMore notes."), 2, "1.md:7: this quiz never ends"),
         (format!("<!--\n{quiz}-->\n\n````md\n{quiz}````"), 0, "1.md:1: no mistakes"),

@@ -1,4 +1,4 @@
-// The readme's examples of <fencelab-timeline> in real projects. They download their tools, so only
+// The readme's examples of both elements in real projects. They download their tools, so only
 // `cargo xtask release try frameworks` runs them.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -16,7 +16,8 @@ const VITE = "vite@8.4.4";
 const REACT = ["react@19.3.1", "react-dom@19.3.1"];
 // Vue and MDX would run what is in braces, and read what is in angle brackets.
 const ASK = "Is {{ 1 + 1 }} <b>text</b>?";
-const MARKDOWN = `# Notes\n\n\`\`\`timeline ask="${ASK}"\n${LATE}\n\`\`\`\n\n\`\`\`sh\necho still code\n\`\`\`\n`;
+const QUIZ = example("~~~fencelab-quiz").replace("A's lock", `${ASK} A's lock`);
+const MARKDOWN = `# Notes\n\n\`\`\`timeline ask="${ASK}"\n${LATE}\n\`\`\`\n\n\`\`\`sh\necho still code\n\`\`\`\n\n${QUIZ}`;
 const PAGE =
   '<!doctype html><link rel="icon" href="data:,"><div id="app"></div><script type="module" src="/main.js"></script>';
 
@@ -77,13 +78,19 @@ const dragsIn = async (place, [name, ...args], more) => {
 
 const hearsOutcome = (tab) => tab.waitForFunction(() => document.title === "in-order");
 
-const followsTheme = (switchSelector) => async (tab, figure) => {
+const followsThemeAndScores = (switchSelector) => async (tab, figure) => {
   await tab.locator("pre", { hasText: "still code" }).waitFor();
   assert.equal(await figure.locator(".fl-do").innerText(), ASK);
   await hasPaper(figure, LIGHT_PAPER);
   const themeSwitch = tab.locator(switchSelector).first();
   await themeSwitch.click();
   await hasPaper(figure, DARK_PAPER);
+
+  const quiz = tab.locator("fencelab-quiz");
+  await quiz.locator("input[value=b]").check();
+  await quiz.getByRole("button", { name: "Check" }).click();
+  assert.equal(await quiz.evaluate((element) => element.score.score), 1);
+  assert.ok((await quiz.locator(".fl-stem").innerText()).startsWith(ASK));
 };
 
 test("Vite with React", async () => {
@@ -148,7 +155,7 @@ test("VitePress", async () => {
     ".vitepress/theme/index.js": example("// .vitepress/theme/index.js"),
   });
   output(program(place, "vitepress"), ["build"], place);
-  const check = followsTheme(".VPSwitchAppearance:visible");
+  const check = followsThemeAndScores(".VPSwitchAppearance:visible");
   // VitePress' own preview listens on all addresses.
   await dragsIn(place, ["vite", "preview", "--outDir", ".vitepress/dist"], check);
   await dragsIn(place, ["vitepress", "dev"], check);
@@ -165,5 +172,9 @@ test("Docusaurus", async () => {
     ),
   });
   output(program(place, "docusaurus"), ["build"], place);
-  await dragsIn(place, ["docusaurus", "serve", "--no-open"], followsTheme('button[aria-label^="Switch between"]'));
+  await dragsIn(
+    place,
+    ["docusaurus", "serve", "--no-open"],
+    followsThemeAndScores('button[aria-label^="Switch between"]'),
+  );
 });

@@ -1,6 +1,6 @@
 //! Finds the quizzes and timelines in a page of Markdown.
 
-pub use crate::markdown::fence::Fence;
+pub use crate::markdown::fence::{Fence, Word};
 
 use crate::markdown::{
     fence::is_closed,
@@ -32,7 +32,9 @@ impl Fence {
     /// Whether its language was probably meant to be [`QUIZ`].
     #[must_use]
     pub fn misspells_quiz(&self) -> bool {
-        self.language == "fencelab" || (1..=2).contains(&strsim::osa_distance(&self.language, QUIZ))
+        let is_near =
+            self.language.contains("fencelab") || strsim::osa_distance(&self.language, QUIZ) <= 2;
+        is_near && self.language != QUIZ
     }
 }
 
@@ -59,8 +61,11 @@ pub fn stray_fences(page: &str) -> Vec<usize> {
             line.trim_start_matches([' ', '\t', '>']).chars().map(half_width).collect();
         let is_fence = typed.starts_with("~~~") || typed.starts_with("```");
         let info = typed.trim_start_matches(['~', '`']);
-        if is_fence && Fence::read(info).language == QUIZ && !is_in_comment && !is_in_block(number)
-        {
+        // Markdown would read the element's content as prose.
+        let is_element =
+            typed.starts_with("<fencelab-quiz") && typed.contains('>') && !typed.contains("text=");
+        let begins_quiz = is_element || (is_fence && Fence::read(info).language == QUIZ);
+        if begins_quiz && !is_in_comment && !is_in_block(number) {
             stray.push(number);
         }
         if line.contains("<!--") || line.contains("-->") {

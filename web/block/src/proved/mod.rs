@@ -1,5 +1,6 @@
 //! Turns a draft into a question, and proves its key and its fix.
 
+mod doubts;
 mod prover;
 mod question;
 

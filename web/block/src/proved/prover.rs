@@ -1,22 +1,17 @@
 //! Runs the proofs of one block, within its limits.
 
+use super::doubts::{self, harm_in, worker_count};
 use crate::{
     draft::DraftProof,
     limits::{BLOCK_STATES_MAX, EVENTS_MAX, PROOF_LINES_MAX, PROOF_STATES_MAX, WORKERS_MAX},
     mistake::Mistake,
     proof::{
         Remark, Spot, Trial, Tried, picture_of_claim, picture_of_fix,
-        promise::{goal_lines, is_broken, with_goals_of},
+        promise::{goal_lines, with_goals_of},
         turns::{self, Cost, ProgramWorkers},
     },
 };
-use fencelab::{
-    Headline,
-    explore::{Answer, program_of},
-    program::Document,
-    timeline::parse,
-    wording,
-};
+use fencelab::{explore::Answer, program::Document, wording};
 use fencelab_lesson::{
     Words, bilingual,
     question::{Claim, Fix, FixEvidence, Proof},
@@ -49,19 +44,13 @@ impl<'a> Prover<'a> {
         let is_true = tried.answer == Answer::Safe;
         let picture = picture_of_claim(&claim.proof, &tried);
         if is_true != claim.is_true() {
-            return Err(Mistake::untrue(key_line, wrong_key(is_true, picture.as_ref())));
+            return Err(Mistake::untrue(key_line, wrong_key(is_true, picture.as_deref())));
         }
-        if is_true && worker_count(&Document::parse(&draft.text)) < 2 {
-            return Err(Mistake::unproved(
-                draft.line,
-                bilingual!(
-                    zh: "只有一个worker，没有谁会和它冲突，所以什么也没证明：请再加一个",
-                    en: "a single worker has nobody to get in its way, so this proves nothing: add a second one",
-                ),
-            ));
-        }
-        if !is_true {
-            self.warnings.extend(goal_missed_in_turns(draft));
+        if is_true {
+            doubts::check_has_rival(draft)?;
+            self.warnings.extend(doubts::harm_beside_goals(draft, &tried));
+        } else {
+            self.warnings.extend(doubts::goal_missed_in_turns(draft));
         }
         claim.picture = picture.map(Words::from);
         Ok(())
@@ -88,7 +77,7 @@ impl<'a> Prover<'a> {
 
         let mut tried = self.decide(with, draft, claim.proof.property.as_deref())?;
         if tried.answer == Answer::Broken {
-            let Words { zh, en } = harm_in(picture_of_claim(with, &tried).as_ref());
+            let Words { zh, en } = harm_in(picture_of_claim(with, &tried).as_deref());
             return untrue(bilingual!(
                 zh: "改过以后，仍有一种顺序会出问题。{zh}",
                 en: "with this fix, an order still goes wrong. {en}",
@@ -205,13 +194,16 @@ impl<'a> Prover<'a> {
 
         self.has_hit_limit |= tried.answer == Answer::Stopped;
         let message = match (tried.answer, &tried.report) {
-            (Answer::Safe | Answer::Broken, _) => return Ok(tried),
+            (Answer::Broken, _) => return Ok(tried),
+            (Answer::Safe, _) => {
+                return doubts::check_timeouts_happen(draft, &tried).map(|()| tried);
+            }
             (Answer::NothingToBreak, Some(report)) => {
                 let Words { zh, en } =
                     Words::of(|lang| wording::report::short_answer(report, lang));
                 bilingual!(
-                    zh: "这段证明既没找到问题，也不能说明安全。{zh}",
-                    en: "this proof neither finds harm nor rules it out. {en}",
+                    zh: "这段证明既没找到问题，也不能说明安全。{zh}也可以写一个目标，例如`finally S = 1`",
+                    en: "this proof neither finds harm nor rules it out. {en} A goal, such as `finally S = 1`, would decide it, too.",
                 )
             }
             _ if states_max < PROOF_STATES_MAX && states >= states_max => bilingual!(
@@ -241,24 +233,7 @@ fn placed(Remark { spot, message }: Remark, draft: &DraftProof) -> Mistake {
     }
 }
 
-fn worker_count(document: &Document) -> usize {
-    let clients = document.parsed.timeline.cast.clients.len();
-    document.program.as_ref().map_or(clients, |program| program.workers.len())
-}
-
-/// A warning for a goal that may be mistyped, and would then make any claim wrong.
-fn goal_missed_in_turns(draft: &DraftProof) -> Option<Mistake> {
-    let parsed = Document::parse(&draft.text).parsed;
-    let first_goal = parsed.goals().first()?.line as usize;
-    let in_turns = with_goals_of(&draft.text, &program_of(&parsed)?.in_turn());
-    let Words { zh, en } = harm_in(Some(&in_turns));
-    is_broken(&in_turns, None).then(|| Mistake::new(draft.line + 1 + first_goal, bilingual!(
-        zh: "即使轮流执行也达不到目标，和并发无关：目标有没有写错？{zh}",
-        en: "a goal is missed even when the workers take turns, so no race is needed: is it typed right? {en}",
-    )))
-}
-
-fn wrong_key(is_true: bool, picture: Option<&String>) -> Words {
+fn wrong_key(is_true: bool, picture: Option<&str>) -> Words {
     if is_true {
         return bilingual!(
             zh: "`[x]`标的选项说同事错了，可证明在任何顺序下都不出问题：请改答案，或者改证明",
@@ -270,14 +245,6 @@ fn wrong_key(is_true: bool, picture: Option<&String>) -> Words {
         zh: "`[x]`标的选项说同事是对的，可证明有一种顺序会出问题：请改答案，或者改证明。{zh}",
         en: "the option with `[x]` says yes, but an order of the proof goes wrong: change the key or the proof. {en}",
     )
-}
-
-/// The headline of a failing order.
-fn harm_in(picture: Option<&String>) -> Words {
-    let Some(picture) = picture else { return Words::default() };
-    let parsed = parse(picture);
-    let headline = Headline::of(&parsed, &fencelab::run(&parsed.timeline));
-    Words::of(|lang| wording::headline(&headline, &parsed.timeline.cast, lang))
 }
 
 /// Why the workers can't do in turns with the fix what they do without it.

@@ -82,6 +82,25 @@ fn a_goal_that_no_order_meets_gets_a_warning_and_one_worker_proves_nothing() {
 }
 
 #[test]
+fn a_weak_goal_gets_a_warning() {
+    let weak = about("program", &format!("{COUNTER}always Count >= 0\n"))
+        .replace("[ ] Yes", "[x] Yes")
+        .replace("[x] No", "[ ] No");
+    assert!(told(&read(&weak).expect("it holds").warnings).contains("goes wrong in another way"));
+}
+
+#[test]
+fn a_retry_is_proved_only_with_a_lost_reply() {
+    let retry =
+        "store C = 0\nworker A:\n  write +1 key \"k\"\n  if unanswered: retry\nfinally C = 1\n";
+    assert_mistake(&about("program", retry), "retry", "add `reply lost`");
+
+    let lost = retry.replace("\"k\"", "\"k\" reply lost");
+    let once = lost.replace("= 0", "= 0 accepts key once");
+    assert!(claim(&with_fix(&about("program", &lost), "program", &once)).fix.is_some());
+}
+
+#[test]
 fn the_picture_shows_the_harm() {
     let written = claim(&readme()[0]).proof.text;
     assert_eq!(picture(&readme()[0]), written);

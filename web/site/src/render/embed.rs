@@ -33,7 +33,7 @@ pub fn part(
         Embed::Case(figure) => case(lesson, figure, lang)?,
         Embed::Question(item) => island::question(lesson, item, book, lang)?,
         Embed::Quiz(quiz) => html! {
-            (island::quiz_from(&folder, lesson, quiz, book, lang)?)
+            (island::quiz_alone(&folder, lesson, quiz, book, lang)?)
             (island_data::spare_beside(quiz, lesson, &folder))
             @if lesson.is_self_test { div hidden data-attempts=(Attempts::First.as_text()) {} }
         },

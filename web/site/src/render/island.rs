@@ -108,19 +108,25 @@ pub fn lab(text: &str, cases: Vec<Case>, lang: Lang) -> Result<Markup, Problem> 
 /// A quiz. Its data is in a separate file, fetched when the quiz wakes up: in the page, it would
 /// make many lessons larger than what a connection delivers at once.
 pub fn quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> Result<Markup, Problem> {
-    quiz_from("", lesson, quiz, book, lang)
+    asked(island_data::of_quiz(lesson, quiz, book, lang), &DataFile::Quiz(quiz))
 }
 
-/// The same on another page. `folder` leads from there to the lesson's.
-pub fn quiz_from(
+/// A quiz alone, with its data in the page. An attempt that began with other questions also needs the lesson's file, to
+/// which `folder` leads.
+pub fn quiz_alone(
     folder: &str,
     lesson: &Lesson,
     quiz: &Quiz,
     book: &Book,
     lang: Lang,
 ) -> Result<Markup, Problem> {
-    let src = format!("{folder}{}", DataFile::Quiz(quiz).name());
-    asked(island_data::of_quiz(lesson, quiz, book, lang), &src)
+    let data = island_data::of_whole_quiz(lesson, quiz, book, lang)?;
+    let script = script(&data, lang);
+    Ok(html! {
+        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson.id) data-src={ (folder) (DataFile::Quiz(quiz).name()) } {
+            (quiz_picture(data)?) (script)
+        }
+    })
 }
 
 /// A question that is asked before its timeline is run. The figure that answers it takes its steps from the list, which
@@ -135,17 +141,17 @@ pub fn prediction(
     let data = island_data::of_prediction(lesson, question, book, lang)?;
     Ok(html! {
         div.predict data-case[!steps.is_empty()] {
-            (asked(data, &DataFile::Prediction(question).name())?)
+            (asked(data, &DataFile::Prediction(question))?)
             @if !steps.is_empty() { (plain_list(steps)) }
         }
     })
 }
 
-fn asked(data: QuizData, src: &str) -> Result<Markup, Problem> {
+fn asked(data: QuizData, file: &DataFile<'_>) -> Result<Markup, Problem> {
     let lang = data.lang;
     let lesson = data.lesson.clone();
     Ok(html! {
-        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson) data-src=(src) {
+        fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson) data-src=(file.name()) {
             (quiz_picture(data)?) (without_script(lang))
         }
     })

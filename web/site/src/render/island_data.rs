@@ -34,7 +34,25 @@ pub fn of_quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> QuizDat
     }
 }
 
-/// The same for one question alone. `setup` is given the name and the text of the figure that answers a prediction.
+/// A lesson's quiz, with what follows its answers.
+///
+/// # Errors
+/// When a timeline lacks what its author chose for its figure.
+pub fn of_whole_quiz(
+    lesson: &Lesson,
+    quiz: &Quiz,
+    book: &Book,
+    lang: Lang,
+) -> Result<QuizData, Problem> {
+    let mut data = of_quiz(lesson, quiz, book, lang);
+    if lesson.is_self_test && is_shown(quiz, lesson, lang) {
+        data.unasked = self_test::former_questions(lesson, lang);
+    }
+    feedback::add_to(&mut data, book)?;
+    Ok(data)
+}
+
+/// One question alone, without what follows its answers. `setup` is given the name and the text of the figure that answers a prediction.
 ///
 /// # Errors
 /// Those of `setup`.
@@ -127,18 +145,16 @@ impl DataFile<'_> {
     /// # Errors
     /// When a timeline lacks what its author chose for its figure.
     pub fn json(&self, lesson: &Lesson, book: &Book, lang: Lang) -> Result<String, Problem> {
-        let mut data = match self {
-            Self::Quiz(quiz) => of_quiz(lesson, quiz, book, lang),
-            Self::Prediction(question) => of_prediction(lesson, question, book, lang)?,
-            Self::Level(filed) => {
-                return Ok(json!(of_level(&lesson.id, filed, book, lang)).to_string());
+        let data = match self {
+            Self::Quiz(quiz) => json!(of_whole_quiz(lesson, quiz, book, lang)?),
+            Self::Prediction(question) => {
+                let mut data = of_prediction(lesson, question, book, lang)?;
+                feedback::add_to(&mut data, book)?;
+                json!(data)
             }
+            Self::Level(filed) => json!(of_level(&lesson.id, filed, book, lang)),
         };
-        if lesson.is_self_test && matches!(self, Self::Quiz(quiz) if is_shown(quiz, lesson, lang)) {
-            data.unasked = self_test::former_questions(lesson, lang);
-        }
-        feedback::add_to(&mut data, book)?;
-        Ok(json!(data).to_string())
+        Ok(data.to_string())
     }
 }
 

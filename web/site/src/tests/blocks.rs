@@ -55,6 +55,7 @@ fn a_mistake_has_its_line_in_the_prose() {
         ),
         (&RENEWED.replace("A's lock", "[A's](a.md) lock"), "en.md:6: warning: the review page"),
         (&RENEWED.replace("-quiz", "-quizz"), "en.md:5: a quiz has the language"),
+        (&RENEWED.replace("-quiz", "-quiz id=a"), "en.md:5: warning: `id` is ignored"),
         (&quoted, "en.md:5: a quiz has the language"),
     ] {
         let found = problems_of(lesson("block-mistake", &[text]));

@@ -2,7 +2,7 @@
 
 use super::{Block, Directive, Placed, Prose, outermost, plain};
 use crate::problem::Problem;
-use fencelab_block::page::{Fence, QUIZ};
+use fencelab_block::page::{Fence, QUIZ, Word};
 use fencelab_lesson::bilingual;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
@@ -39,16 +39,25 @@ pub fn take(prose: &mut Prose) {
 fn split(events: &[Placed], prose: &mut Prose) {
     let mut before = Vec::new();
     for part in outermost(events) {
-        if fence_of(&part[0]).is_none_or(|fence| fence.language != QUIZ) {
+        let Some(fence) = fence_of(&part[0]).filter(|fence| fence.language == QUIZ) else {
             before.extend_from_slice(part);
             continue;
-        }
+        };
         if !before.is_empty() {
             prose.blocks.push(Block::Markdown(std::mem::take(&mut before)));
         }
 
         let line = part[0].0;
         let id = format!("quiz-{}", prose.quizzes.len() + 1);
+        if let Some(Word { name, .. }) = fence.words.first() {
+            prose.report(
+                line,
+                Problem::warning(bilingual!(
+                    zh: "在课里，`{name}`不起作用。这个测验叫{id}",
+                    en: "`{name}` is ignored in a lesson. This quiz is called {id}",
+                )),
+            );
+        }
         let directive =
             Directive { name: "quiz".to_owned(), argument: id.clone(), line, steps: Vec::new() };
         prose.blocks.push(Block::Directive(directive));
