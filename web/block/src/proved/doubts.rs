@@ -11,6 +11,23 @@ use crate::{
 use fencelab::{Headline, explore::program_of, program::Document, timeline::parse, wording};
 use fencelab_lesson::{Words, bilingual};
 
+/// The keywords of trouble that the search doesn't add by itself.
+const FAULTS: [&str; 13] = [
+    "lost",
+    "copy",
+    "crash",
+    "partition",
+    "revoke",
+    "failover",
+    "restore",
+    "reset",
+    "restart",
+    "split",
+    "collect",
+    "delete",
+    "slow",
+];
+
 pub fn worker_count(document: &Document) -> usize {
     let clients = document.parsed.timeline.cast.clients.len();
     document.program.as_ref().map_or(clients, |program| program.workers.len())
@@ -59,6 +76,19 @@ pub fn check_timeouts_happen(draft: &DraftProof, tried: &Tried) -> Result<(), Mi
         }
         _ => Ok(()),
     }
+}
+
+/// Any fix would hold if it left out the fault that its claim fails by.
+pub fn check_keeps_faults(fix: &DraftProof, claim: &DraftProof) -> Result<(), Mistake> {
+    let is_dropped = |fault: &&str| has_keyword(claim, fault) && !has_keyword(fix, fault);
+    let Some(fault) = FAULTS.into_iter().find(is_dropped) else { return Ok(()) };
+    Err(Mistake::unproved(
+        fix.line,
+        bilingual!(
+            zh: "改之前的证明里有`{fault}`，这里却没有：改法要经得起同样的故障",
+            en: "the claim's proof has `{fault}`, but this one doesn't: a fix has to hold with the same faults",
+        ),
+    ))
 }
 
 /// A warning for goals that hold although something else goes wrong. They may be too weak.

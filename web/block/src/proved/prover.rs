@@ -72,6 +72,7 @@ impl<'a> Prover<'a> {
             ));
         }
         self.check_run(draft)?;
+        doubts::check_keeps_faults(draft, draft_of_claim)?;
         let evidence = self.evidence(draft, &claim.proof)?;
         let FixEvidence { with, without, .. } = &evidence;
 

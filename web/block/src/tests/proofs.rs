@@ -98,6 +98,13 @@ fn a_retry_is_proved_only_with_a_lost_reply() {
     let lost = retry.replace("\"k\"", "\"k\" reply lost");
     let once = lost.replace("= 0", "= 0 accepts key once");
     assert!(claim(&with_fix(&about("program", &lost), "program", &once)).fix.is_some());
+
+    let never_lost = once.replace(" reply lost\n  if unanswered: retry", "");
+    assert_mistake(
+        &with_fix(&about("program", &lost), "program", &never_lost),
+        "program fix",
+        "with the same faults",
+    );
 }
 
 #[test]
