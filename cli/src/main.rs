@@ -27,8 +27,8 @@ use std::{
 
 /// Simulates locks with leases, and shows when a late write gets through
 ///
-/// A file is a timeline (docs/timeline-language.md), a program (docs/programs.md) or an SQL script
-/// (docs/sql.md). Use `-` for standard input.
+/// A file is a timeline, a program or an SQL script. Use `-` for standard input. To read the manual, run
+/// `fencelab learn`, and open /en/manual/.
 #[derive(Parser)]
 #[command(name = "fencelab", version = fencelab_commit::VERSION)]
 struct Arguments {
@@ -38,7 +38,7 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Take the course in your browser: lessons, levels and the lab, in Chinese and English
+    /// Take the course in your browser: lessons, levels and the lab, in Chinese and English, and the manual
     ///
     /// It's served on this machine only, and needs no network. Your browser keeps your progress for each port.
     #[command(after_help = "Example: fencelab learn")]
@@ -88,14 +88,14 @@ enum Command {
     },
     /// Try every order of a program, a timeline or an SQL script, and print one in which something goes wrong
     ///
-    /// Each client's lines keep their order, and their times are ignored (docs/explorer.md). Exit status: 0
+    /// Each client's lines keep their order, and their times are ignored (/en/manual/explorer/ in `fencelab learn`). Exit status: 0
     /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read or the
     /// server can't be used, 3 when the search stopped early, 4 when nothing goes wrong but nothing is proved.
     #[command(
-        after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1\n          fencelab explore claim.sql --on postgresql://localhost/postgres"
+        after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1\n          fencelab explore queue.sql --on postgresql://localhost/postgres"
     )]
     Explore {
-        /// The timeline, program or SQL script (docs/sql.md)
+        /// The timeline, program or SQL script
         file: PathBuf,
         #[command(flatten)]
         assumptions: explore::Assumptions,
@@ -212,7 +212,7 @@ enum Command {
     },
     /// Grade students' files or links against an exercise, and print CSV: who, result, why
     ///
-    /// Your goals count, whatever goals a student has written (docs/homework.md). The result is `pass`, `fail`, or
+    /// Your goals count, whatever goals a student has written (/en/manual/homework/ in `fencelab learn`). The result is `pass`, `fail`, or
     /// `stopped` without a verdict. Exit status: 0 if all pass, 1 if one fails, 2 if the exercise can't be used or the
     /// table can't be written, 3 if one was stopped.
     #[command(

@@ -57,12 +57,13 @@ pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
         .map_err(failure)?;
     served.open();
     let front = format!("{}/{}/", served.address, lang.as_tag());
+    let manual = format!("{}/en/manual/", served.address);
     tell(&match lang {
         Lang::Zh => format!(
-            "用浏览器打开 {front} （按Ctrl+C停止）\n从那里复制的链接和嵌入代码，只在这台电脑上有效。\n"
+            "用浏览器打开 {front} （按Ctrl+C停止）\n从那里复制的链接和嵌入代码，只在这台电脑上有效。\n手册（英文）：{manual}\n"
         ),
         Lang::En => format!(
-            "Open {front} in a browser  (Ctrl+C stops)\nLinks and snippets that you copy there work only on this machine.\n"
+            "Open {front} in a browser  (Ctrl+C stops)\nLinks and snippets that you copy there work only on this machine.\nThe manual: {manual}\n"
         ),
     });
     loop {

@@ -1,4 +1,4 @@
-//! Rust programs that were written for earlier releases still compile and run (docs/testing.md).
+//! Rust programs that were written for earlier releases still compile and run (docs/contributing/testing.md).
 
 #[path = "../compat/334499e7/program.rs"]
 mod release_334499e7;

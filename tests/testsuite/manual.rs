@@ -1,5 +1,7 @@
 //! Checks the manual as its reader meets it: links lead somewhere, and the map is complete.
 
+use crate::tidy::collect;
+use fencelab::verdict::Property;
 use std::{
     collections::BTreeSet,
     fs,
@@ -11,11 +13,18 @@ fn root() -> &'static Path {
 }
 
 fn pages() -> Vec<PathBuf> {
-    let files = fs::read_dir(root().join("docs")).expect("the manual is there").flatten();
-    let mut pages: Vec<_> = files.map(|file| file.path()).collect();
+    let mut pages = Vec::new();
+    collect(&root().join("docs"), &mut pages);
     pages.retain(|page| page.extension().is_some_and(|ending| ending == "md"));
-    let at_root = ["README.md", "README.zh.md", "CONTRIBUTING.md", "CHANGELOG.md"];
-    pages.extend(at_root.map(|name| root().join(name)));
+    let elsewhere = [
+        "README.md",
+        "README.zh.md",
+        "CONTRIBUTING.md",
+        "CHANGELOG.md",
+        "recipes/README.md",
+        "web/bindings/package/README.md",
+    ];
+    pages.extend(elsewhere.map(|name| root().join(name)));
     pages
 }
 
@@ -42,10 +51,7 @@ fn anchor(heading: &str) -> String {
 }
 
 fn anchors(page: &Path) -> BTreeSet<String> {
-    let prose = prose(page);
-    let headings = prose.lines().filter(|line| line.starts_with('#')).map(anchor);
-    let named = prose.split("<a id=\"").skip(1).filter_map(|rest| rest.split('"').next());
-    headings.chain(named.map(str::to_owned)).collect()
+    prose(page).lines().filter(|line| line.starts_with('#')).map(anchor).collect()
 }
 
 /// The targets of a page's links. Links between backticks are only examples.
@@ -76,21 +82,37 @@ fn every_link_leads_to_a_file_and_a_section() {
 }
 
 #[test]
-fn links_to_the_released_manual_still_work() {
-    let released = concat!(
-        include_str!("../compat/64b823dc/manual-anchors.txt"),
-        include_str!("../compat/334499e7/manual-anchors.txt"),
-        include_str!("../compat/6db2e749/manual-anchors.txt")
-    );
-    assert!(released.lines().count() > 100);
+fn the_files_that_released_messages_and_pages_name_are_still_there() {
+    let released = include_str!("../compat/manual-files.txt");
+    assert!(released.lines().count() > 20);
     for link in released.lines() {
         assert_leads_somewhere(&root().join("README.md"), link);
     }
 }
 
+/// The site shows only the pages in the list. A page that has moved leaves one line behind.
+#[test]
+fn the_list_has_every_page() {
+    let docs = root().join("docs");
+    let list = docs.join("README.md");
+    let listed: Vec<_> = links(&list).iter().map(|link| docs.join(link)).collect();
+    for page in pages().iter().filter(|page| page.starts_with(&docs) && **page != list) {
+        let has_moved = prose(page).lines().count() == 1;
+        assert!(has_moved || listed.contains(page), "docs/README.md lacks {}", page.display());
+    }
+}
+
+#[test]
+fn every_property_is_listed() {
+    let page = include_str!("../../docs/verdicts.md");
+    for name in Property::ALL.map(Property::as_text) {
+        assert!(page.contains(&format!("\n| `{name}` | ")), "{name}");
+    }
+}
+
 #[test]
 fn the_map_has_every_folder() {
-    let map = include_str!("../../docs/ARCHITECTURE.md");
+    let map = include_str!("../../docs/contributing/architecture.md");
     for parent in ["", "web/", "tests/"] {
         let entries = fs::read_dir(root().join(parent)).expect("the folder is there").flatten();
         for folder in entries.filter(|entry| entry.path().is_dir()) {

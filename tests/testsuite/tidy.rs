@@ -179,14 +179,18 @@ fn each_component_can_be_translated_or_says_that_it_must_not_be() {
 #[test]
 fn the_map_names_only_what_is_there() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let map = fs::read_to_string(root.join("docs/ARCHITECTURE.md")).expect("the map is there");
+    let map = fs::read_to_string(root.join("docs/contributing/architecture.md"))
+        .expect("the map is there");
     let paths =
         map.split('`').skip(1).step_by(2).filter(|it| {
             it.contains('/') && !it.contains([' ', '*', ':']) && !it.starts_with("https")
         });
     let mut count = 0;
     for path in paths {
-        assert!(root.join(path).exists(), "docs/ARCHITECTURE.md names {path}, which is not there");
+        assert!(
+            root.join(path).exists(),
+            "docs/contributing/architecture.md names {path}, which is not there"
+        );
         count += 1;
     }
     assert!(count > 20, "the map names {count} places: is it still read right?");

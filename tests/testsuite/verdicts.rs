@@ -1,8 +1,8 @@
 //! Tests what each fault comes to under each policy.
 //!
-//! `tests/timelines/crossed/` holds one timeline for each scenario, which runs once for each policy of store S. The grid in
-//! `docs/verdicts.md` has the runs' impacts and violations, and `verdicts.snapshot.md` also has their headlines. With `UPDATE=1`
-//! in the environment, the tests rewrite both; review the diff. Other tests here check rules that must hold in the table.
+//! `tests/timelines/crossed/` holds one timeline for each scenario, which runs once for each policy of store S. `verdicts.snapshot.md`
+//! has the runs' impacts, headlines and violations. With `UPDATE=1` in the environment, the test rewrites it; review the diff.
+//! Other tests here check rules that must hold in the table.
 
 use crate::support::fixtures;
 use fencelab::{
@@ -15,7 +15,7 @@ use fencelab::{
 };
 use std::{collections::BTreeSet, fs, path::Path};
 
-/// The verdicts in the order of the table's legend.
+/// What the snapshot calls each property.
 const LETTERS: [(char, Property); 11] = [
     ('L', Property::AcknowledgedWriteLost),
     ('D', Property::EffectDoubled),
@@ -92,31 +92,6 @@ fn letters(result: &Result) -> String {
     violated.map(|(letter, _)| *letter).collect()
 }
 
-/// The manual's legend explains these symbols.
-fn symbol(impact: Impact) -> &'static str {
-    let symbols =
-        [(Impact::Harm, "🔴"), (Impact::Risk, "⚠️"), (Impact::Blocked, "🛡️"), (Impact::Fine, "✅")];
-    symbols.iter().find(|(known, _)| *known == impact).expect("the legend has this impact").1
-}
-
-/// A row for each scenario and a column for each policy, followed by the scenarios' stories.
-fn grid() -> String {
-    let policies = Policy::ALL.map(|policy| format!("`{policy}`")).join("|");
-    let mut rows = format!("|trouble|{policies}|\n|---|{}\n", "---|".repeat(Policy::ALL.len()));
-    let mut stories = String::new();
-
-    for Scenario { name, story, results } in table() {
-        rows += &format!("|{name}|");
-        for (_, result) in &results {
-            rows += &format!("{}{}|", symbol(result.impact), letters(result));
-        }
-        rows.push('\n');
-        stories += &format!("- **{name}**: {story}\n");
-    }
-
-    format!("{rows}\n{stories}")
-}
-
 /// A row for each result of a scenario, with the policies that lead to it.
 fn headlines() -> String {
     let mut text =
@@ -146,17 +121,9 @@ const BEGIN: &str = "<!-- table: written by tests/testsuite/verdicts.rs -->\n";
 const END: &str = "<!-- end of table -->";
 
 #[test]
-fn the_table_of_the_document_is_what_the_runs_say() {
-    assert_has_table("docs/verdicts.md", &grid());
-}
-
-#[test]
 fn the_headlines_match_their_snapshot() {
-    assert_has_table("tests/testsuite/verdicts.snapshot.md", &headlines());
-}
-
-fn assert_has_table(file: &str, expected: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
+    let expected = headlines();
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testsuite/verdicts.snapshot.md");
     let document = fs::read_to_string(&path).expect("the document is there");
     let (before, rest) = document.split_once(BEGIN).expect("the table begins");
     let (found, after) = rest.split_once(END).expect("the table ends");

@@ -1,5 +1,5 @@
 // The animation at the top of each README is a recording of the front page's figure, and has to show today's product.
-// UPDATE=1 records it again (docs/testing.md).
+// UPDATE=1 records it again (docs/contributing/testing.md).
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Locator } from "@playwright/test";
 import { decode as decodePng } from "fast-png";
@@ -13,7 +13,7 @@ const READMES = { en: "README.md", zh: "README.zh.md" };
 const FIGURE = "fencelab-timeline[name=first]";
 const MAX_BYTES = 400_000;
 const IS_RECORDING = Boolean(process.env["UPDATE"]);
-const HOW_TO_RECORD = "To record the animation again: UPDATE=1, see docs/testing.md";
+const HOW_TO_RECORD = "To record the animation again: UPDATE=1, see docs/contributing/testing.md";
 
 // How long a frame is shown, in milliseconds.
 const MOVING = 110;

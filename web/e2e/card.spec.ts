@@ -1,5 +1,5 @@
 // Checks that the preview images of shared links match their sources: one for the site, drawn from `web/card/card.svg`,
-// and one for each question, with its title, its verdict and its picture. docs/testing.md says how to update them.
+// and one for each question, with its title, its verdict and its picture. docs/contributing/testing.md says how to update them.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
@@ -53,7 +53,7 @@ test.describe("questions", () => {
         const isSame = kept && (await differs(page, [address("image/png", kept), address("image/png", drawn)])) < 0.005;
         if (!isSame) old.push(name);
       }
-      expect(old, "to update them: UPDATE=1, see docs/testing.md").toEqual([]);
+      expect(old, "to update them: UPDATE=1, see docs/contributing/testing.md").toEqual([]);
     });
   }
 });

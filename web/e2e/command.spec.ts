@@ -69,7 +69,7 @@ test("`learn` serves every file of the course, and a lesson works", async ({ pag
   // Assets are named after their content, which depends on where they were compiled.
   const paths = Object.keys(files).filter((path) => !path.startsWith("assets/"));
   expect(paths.length).toBeGreaterThan(200);
-  for (const path of [...paths, "zh/embed/02-timeline/seed/"]) {
+  for (const path of [...paths, "zh/embed/02-timeline/seed/", "en/manual/lab/", "en/manual/package/"]) {
     expect((await request.head(`${address}/${path}`)).status(), path).toBe(200);
   }
   for (const lang of LANGS) {

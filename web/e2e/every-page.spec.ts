@@ -3,7 +3,7 @@
 import { expect, type Page } from "@playwright/test";
 import { allFaults, colourFaults, scrollFaults } from "./axe";
 import { test } from "./fixtures";
-import { kinds, speaksBoth } from "./kinds";
+import { hasNoTwin, kinds } from "./kinds";
 import { LANGS, resize } from "./lesson";
 import { crowded, small } from "./room";
 import { sampleIn } from "./sample";
@@ -60,7 +60,7 @@ for (const lang of LANGS) {
     test(`${lang}, ${kind}: axe finds nothing, everything has room at any width, and is large enough to be hit`, async ({ page, tab }) => {
       test.slow();
       await open(page);
-      await expect(page.locator("html")).toHaveAttribute("lang", speaksBoth(kind) ? /./ : new RegExp(`^${lang}`));
+      await expect(page.locator("html")).toHaveAttribute("lang", hasNoTwin(kind) ? /./ : new RegExp(`^${lang}`));
       expect.soft(await page.evaluate(unmarked), "landmarks").toEqual([]);
       expect.soft(await page.evaluate(moreThanColours), "the dark theme only changes colours").toEqual([]);
       expect.soft(await (lang === WIDE_LANG ? allFaults(page) : scrollFaults(page)), "wide").toEqual([]);

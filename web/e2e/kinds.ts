@@ -189,8 +189,9 @@ export function kinds(lang: Lang): Record<string, (page: Page) => Promise<void>>
     search: (page) => openSearch(page, lang),
     "no such page": opened("/404.html"),
     "no network": opened("/offline/"),
+    manual: opened("/en/manual/embedding/"),
   };
 }
 
-// Pages in both languages, for readers who haven't chosen one yet.
-export const speaksBoth = (kind: string): boolean => ["choice of language", "no such page", "no network"].includes(kind);
+// Pages that are the same for readers of either language.
+export const hasNoTwin = (kind: string): boolean => ["choice of language", "no such page", "no network", "manual"].includes(kind);

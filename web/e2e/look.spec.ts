@@ -1,5 +1,5 @@
 // Compares screenshots of the editor with approved ones in web/e2e/pictures. The tests use their own text, so that
-// editing a lesson changes no screenshot. docs/testing.md says how to update them.
+// editing a lesson changes no screenshot. docs/contributing/testing.md says how to update them.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";

@@ -27,7 +27,7 @@ export default defineConfig({
   timeout: 60_000,
   expect: {
     timeout: 10_000,
-    // Approved screenshots: docs/testing.md says what they are for, and how to update them.
+    // Approved screenshots: docs/contributing/testing.md says what they are for, and how to update them.
     toHaveScreenshot: { maxDiffPixelRatio: 0.005, pathTemplate: "{testDir}/pictures/{arg}{ext}" },
   },
   updateSnapshots: process.env["UPDATE"] ? "all" : "none",

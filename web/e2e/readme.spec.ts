@@ -1,4 +1,4 @@
-// The pictures of the manual have to show today's product. UPDATE=1 records them again (docs/testing.md).
+// The pictures of the manual have to show today's product. UPDATE=1 records them again (docs/contributing/testing.md).
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
@@ -33,7 +33,7 @@ async function expectPicture(page: Page, name: string, part?: Locator): Promise<
   expect(stored.length).toBeLessThan(MAX_BYTES);
   const difference = async (): Promise<number> =>
     differs(page, [address("image/png", stored), address("image/png", await screenshot(page, part))]);
-  await expect.poll(difference, `to record ${name} again: UPDATE=1, see docs/testing.md`).toBeLessThan(0.005);
+  await expect.poll(difference, `to record ${name} again: UPDATE=1, see docs/contributing/testing.md`).toBeLessThan(0.005);
 }
 
 async function openLab(page: Page): Promise<Timeline> {

@@ -116,7 +116,7 @@ test("a full-page screenshot of a lesson has every figure and quiz", async ({ pa
 });
 
 test("the manual's Playwright test passes outside the checkout", ({ baseURL, launchOptions }) => {
-  const manual = readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8");
+  const manual = readFileSync(new URL("../../docs/ci.md", import.meta.url), "utf8");
   const [, html = "", spec = ""] = /## Test your page.*?```html\n(.*?)```.*?```js\n(.*?)```/s.exec(manual) ?? [];
   const cwd = mkdtempSync(join(tmpdir(), "fencelab-playwright-"));
   writeFileSync(join(cwd, "page.html"), html.replace("http://127.0.0.1:8041", baseURL ?? ""));

@@ -124,5 +124,5 @@ fn the_tutorial_shows_what_is_printed() {
             _ => {}
         }
     }
-    assert_eq!(statuses, [0, 0, 0, 0, 0, 1, 0, 1]);
+    assert_eq!(statuses, [0, 0, 0, 1, 0, 1]);
 }

@@ -49,11 +49,18 @@ const recordChanges = (tab) =>
     document.addEventListener("change", (event) => changes.push(event.detail));
   });
 
-test("the pages of the readmes and the tutorial can be dragged, and load only the script", async (context) => {
-  const inDocs = ["README.md", "docs/tutorial.md"].map(
-    (name) => read(name).match(/```html\n([^`]*<fencelab-timeline[^`]*)```/)[1],
-  );
-  for (const html of [example("script/element.js"), ...inDocs]) {
+const inReadme = (language) => read("README.md").split(`\`\`\`${language}\n`)[1].split("```")[0];
+
+test("the README's Playwright lines pass on its page", async (context) => {
+  const { tab } = await open(context, inReadme("html"));
+  const file = join(place, "readme-lines.mjs");
+  writeFileSync(file, `export default async (page, expect) => {\n${inReadme("js")}};\n`);
+  const { default: lines } = await import(pathToFileURL(file).href);
+  await lines(tab, (await imported("@playwright/test")).default.expect);
+});
+
+test("the pages of the readmes can be dragged, and load only the script", async (context) => {
+  for (const html of [example("script/element.js"), inReadme("html")]) {
     const { figure, requests } = await open(context, html);
     await shortenPause(figure);
     assert.deepEqual(requests, ["page.html", "element.js"]);

@@ -1,5 +1,5 @@
 //! What the generator and the pages both know about a lesson: its questions and levels, how answers are graded, and
-//! what is stored about a reader. Each folder may use only those that come before it in docs/ARCHITECTURE.md.
+//! what is stored about a reader. Each folder may use only those that come before it in docs/contributing/architecture.md.
 
 pub mod grader;
 pub mod level;

@@ -10,7 +10,8 @@ const headingOf = (link: Element): HTMLElement | null =>
   document.getElementById(link.getAttribute("href")?.slice(1) ?? "");
 
 export function open(nav: HTMLElement, tools: Tools): void {
-  const links = [...nav.querySelectorAll("a")];
+  // The manual's list also has links to other pages.
+  const links = [...nav.querySelectorAll<HTMLAnchorElement>('a[href^="#"]')];
   addEventListener("scroll", () => markCurrent(links), { passive: true });
   if ("popover" in HTMLElement.prototype) pinOnWayBack(nav);
 
@@ -18,7 +19,7 @@ export function open(nav: HTMLElement, tools: Tools): void {
     link.addEventListener("click", (event) => {
       const heading = headingOf(link);
       if (!heading || event.ctrlKey || event.metaKey || event.shiftKey) return;
-      link.closest("ol")?.togglePopover?.(false);
+      link.closest<HTMLElement>("[popover]")?.togglePopover?.(false);
       // A frame may be as high as its lesson, and only the browser can then scroll the host.
       if (self !== top) return;
 

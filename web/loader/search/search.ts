@@ -1,4 +1,5 @@
-// The search, on its own page and above the questions: finds words in all pages of a language. The query is in the address.
+// The search, on its own page and above the questions: finds words in all pages of a language, and then in the manual. The
+// query is in the address.
 
 import type { Lang, Tools } from "../page/notes";
 import { type Entry, fromBestSentence, Index } from "./search-rank";
@@ -38,24 +39,30 @@ export function open(at: HTMLElement, tools: Tools): void {
   list.className = "found";
   label.append(words.label, " ", field);
   at.replaceChildren(label, said, list);
-  // The index is large, and most readers of the questions never search.
-  let loading: Promise<Index> | undefined;
-  const index = (): Promise<Index> => {
-    loading ??= load(at.dataset["search"] ?? at.dataset["searchField"] ?? "");
-    return loading;
+  const course = onDemand(at.dataset["search"] ?? at.dataset["searchField"]);
+  const manual = onDemand(at.dataset["manual"]);
+  const showResults = (found: Entry[], asked: string): void => {
+    said.textContent = asked.length === 0 ? "" : words.found(found.length);
+    list.replaceChildren(...found.slice(0, LISTED_MAX).map((entry) => item(entry, asked)));
   };
   const show = async (): Promise<void> => {
     try {
       const asked = field.value.trim();
-      const found = asked.length === 0 ? [] : (await index()).find(asked);
+      const found = asked.length === 0 ? [] : (await course()).find(asked);
       if (field.value.trim() !== asked) return;
-      said.textContent = asked.length === 0 ? "" : words.found(found.length);
-      list.replaceChildren(...found.slice(0, LISTED_MAX).map((entry) => item(entry, asked)));
+      // A learner shouldn't wait for the manual's index.
+      if (found.length > 0 || asked.length === 0) showResults(found, asked);
       // In a frame, the address has other parameters, too.
       const address = new URL(location.href);
       if (field.value === "") address.searchParams.delete("q");
       else address.searchParams.set("q", field.value);
       history.replaceState(history.state, "", address);
+      if (asked.length === 0) return;
+
+      // The offline copy has no manual.
+      const inManual = await manual().then((index) => index.find(asked), () => []);
+      const isNews = inManual.length > 0 || found.length === 0;
+      if (isNews && field.value.trim() === asked) showResults([...found, ...inManual], asked);
     } catch (error) {
       console.error(error);
       said.textContent = words.failed;
@@ -63,11 +70,20 @@ export function open(at: HTMLElement, tools: Tools): void {
   };
   field.addEventListener("input", () => void show());
   // `show` reports a failure.
-  field.addEventListener("focus", () => void index().catch(() => {}));
+  field.addEventListener("focus", () => void course().catch(() => {}));
   void show();
   // Readers open the search's own page in order to type.
   const isIdle = field.value === "" && document.activeElement === document.body;
   if ("search" in at.dataset && isIdle && self === top) field.focus();
+}
+
+// An index is large, and most readers of the questions never search.
+function onDemand(address: string | undefined): () => Promise<Index> {
+  let loading: Promise<Index> | undefined;
+  return () => {
+    loading ??= address === undefined ? Promise.resolve(new Index([])) : load(address);
+    return loading;
+  };
 }
 
 async function load(address: string): Promise<Index> {
@@ -80,6 +96,8 @@ function item(entry: Entry, query: string): HTMLElement {
   const [item, link, text] = [document.createElement("li"), document.createElement("a"), document.createElement("p")];
   link.href = `../${entry.path}`;
   link.textContent = entry.title;
+  // The manual is in English, also in the Chinese search.
+  if (entry.path.startsWith("../en/")) item.lang = "en";
   const rest = fromBestSentence(entry.text, query);
   text.textContent = rest.length > EXCERPT ? `${rest.slice(0, EXCERPT)}…` : rest;
   item.append(link, text);

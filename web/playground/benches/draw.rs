@@ -1,4 +1,4 @@
-//! Measures how long slow timelines take to open, stage by stage. Figures are in `docs/performance.md`.
+//! Measures how long slow timelines take to open, stage by stage. Figures are in `docs/contributing/performance.md`.
 
 #[path = "../../../tests/support/heavy.rs"]
 mod heavy;

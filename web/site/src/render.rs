@@ -19,6 +19,7 @@ pub mod lang;
 pub mod lesson_list;
 pub mod level_pages;
 pub mod lists;
+pub mod manual;
 pub mod markdown;
 pub mod note;
 pub mod notices;

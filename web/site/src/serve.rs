@@ -19,11 +19,15 @@ pub fn until_input_ends(
 ) -> Result<(), Problem> {
     // It's the last file of a bundle to be written.
     let assets = bundle.join("assets.json");
-    // Lessons show recipes and the tests' timelines.
+    // Lessons show recipes and the tests' timelines, and the site has the manual.
     let watched = [
         lessons.to_owned(),
         lessons.with_file_name("recipes"),
         lessons.with_file_name("tests").join("timelines"),
+        lessons.with_file_name("docs"),
+        lessons.with_file_name("CHANGELOG.md"),
+        lessons.with_file_name("CONTRIBUTING.md"),
+        lessons.with_file_name("web").join("bindings/package/README.md"),
         assets.clone(),
     ];
     let input = thread::spawn(|| io::copy(&mut io::stdin(), &mut io::sink()));

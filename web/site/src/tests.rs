@@ -8,6 +8,7 @@ mod copies;
 mod covered;
 mod embeds;
 mod fixes;
+mod manual;
 mod markdown;
 mod memory;
 mod notes;
@@ -39,24 +40,27 @@ fn built(folder: &Path) -> BTreeMap<String, String> {
 }
 
 fn built_bytes(folder: &Path) -> BTreeMap<String, Vec<u8>> {
+    let out = folder.join("out");
+    build(&folder.join("lessons"), &out, &plan(Author::Anybody)).expect("the lessons are good");
+    let files = crate::content::files::all(&out).expect("it can be read");
+    fs::remove_dir_all(folder).expect("removed");
+    files
+}
+
+fn plan(author: Author) -> Plan {
     let list =
         br#"{ "script": "assets/m.js", "style": "assets/s.css", "kept": { "zh": [], "en": [] } }"#;
     let files = BTreeMap::from([
         ("assets.json".to_owned(), list.as_slice().into()),
         ("embed.js".to_owned(), b"start();".as_slice().into()),
     ]);
-    let plan = Plan {
+    Plan {
         bundle: Bundle::new(files).expect("it is complete"),
         place: Place::parse("https://host/").expect("it is an address"),
         source: None,
-        author: Author::Anybody,
+        author,
         live: false,
-    };
-    let out = folder.join("out");
-    build(&folder.join("lessons"), &out, &plan).expect("the lessons are good");
-    let files = crate::content::files::all(&out).expect("it can be read");
-    fs::remove_dir_all(folder).expect("removed");
-    files
+    }
 }
 
 /// A scratch folder with the first lesson of `fencelab new`.

@@ -78,7 +78,7 @@ pub enum PageEvent {
     SqlCopy(String),
 }
 
-/// A checked answer. docs/embedding.md describes the fields.
+/// A checked answer. docs/frames.md describes the fields.
 #[derive(Clone, Default, Serialize)]
 pub struct AnswerDetail {
     pub lesson: String,

@@ -69,7 +69,8 @@ pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result
     Ok(())
 }
 
-fn picture(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Problem> {
+/// Adds the picture that a link below `root` names. Returns its address, from the page on.
+pub fn picture(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Problem> {
     if link::target(link) != Target::Relative || link.starts_with("//") {
         return Err(elsewhere(link));
     }

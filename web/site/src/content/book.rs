@@ -13,6 +13,7 @@ use crate::{
         layout,
         lesson::{self, Lesson},
         level::{self, Filed},
+        manual::Manual,
         shelf::{self, Shelf},
         syntax::{self, Topic},
         takeaway::{self, Takeaway},
@@ -89,6 +90,8 @@ pub struct Book {
     pub class: Option<Lesson>,
     /// Templates for questions that differ from student to student.
     pub variants: Option<Variants>,
+    /// The manual, which only this project's site has.
+    pub manual: Option<Manual>,
     /// The pages with texts from this project's course, which have to say so.
     pub borrowed: Vec<String>,
     /// The beliefs of this project's course that an author's options name.
@@ -195,7 +198,9 @@ impl Book {
             }
             Author::Anybody => (None, None),
         };
+        let manual = if author == Author::Project { Manual::read(&root)? } else { None };
         let mut book = Self {
+            manual,
             groups: groups.unwrap_or_default(),
             guide,
             lessons,

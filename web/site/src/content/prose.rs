@@ -16,6 +16,7 @@ mod steps;
 mod tokens;
 mod urls;
 
+pub use blocks::slug;
 pub use quizzes::QuizSource;
 
 use crate::{content::facts, problem::Problem};

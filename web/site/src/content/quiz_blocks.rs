@@ -96,6 +96,17 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes, Problem> {
     Ok(read)
 }
 
+/// The quiz of a block that is in no lesson.
+pub fn alone(id: &str, text: &str) -> Result<Quiz, Mistake> {
+    let block = fencelab_block::read(text).map_err(|mut mistakes| mistakes.remove(0))?;
+    let mut items = Vec::new();
+    for PlacedQuestion { mut question, language, .. } in block.questions {
+        complete(&mut question, &language);
+        items.push(question);
+    }
+    Ok(Quiz { id: id.to_owned(), items })
+}
+
 /// Adds what only a site has: a topic for the review, and the colours of code.
 fn complete(question: &mut Question, language: &str) {
     let belief = question.choices().into_iter().find_map(|choice| choice.belief.clone());

@@ -6,12 +6,14 @@ use crate::{
         embed::Embed,
         guide::Guide,
         lesson::Lesson,
+        manual::{self, Manual},
         shelf,
         takeaway::PATH as TAKEAWAY_PATH,
     },
     output::{bundle::Bundle, file::at, scorm},
     problem::Problem,
     render::{
+        self,
         body::body,
         check_sql,
         course::{self, Position},
@@ -87,6 +89,7 @@ impl<'a> Catalog<'a> {
             has_incidents: !book.incidents.is_empty(),
             has_syntax: !book.syntax.is_empty(),
             has_teach: book.has_teach(),
+            has_manual: book.manual.is_some(),
             borrowed: book.borrowed.clone(),
         };
         Self { book, bundle: &plan.bundle, site }
@@ -115,7 +118,7 @@ impl<'a> Catalog<'a> {
         for (name, text) in book.guide.iter().flat_map(Guide::programs) {
             files.push(File::new(&recipe::download_path(name), move || Ok(text)));
         }
-        let sitemap = site.place.sitemap(&book.paths(), &site.langs);
+        let sitemap = site.place.sitemap(&pages_to_find(book));
         if let (Some(sitemap), Some(robots)) = (sitemap, site.place.robots()) {
             files.push(File::new("sitemap.xml", move || Ok(sitemap.clone())));
             files.push(File::new("robots.txt", move || Ok(robots.clone())));
@@ -139,8 +142,16 @@ impl<'a> Catalog<'a> {
         list.embeds()?;
         list.packages();
         list.lab();
+        list.manual();
         Ok(list.files)
     }
+}
+
+/// The path of each page below the root of a language, and the languages that have it.
+fn pages_to_find(book: &Book) -> Vec<(String, &[Lang])> {
+    let course = book.paths().into_iter().map(|path| (path, book.langs.as_slice()));
+    let of_manual = book.manual.iter().flat_map(Manual::pages);
+    course.chain(of_manual.map(|page| (page.path.clone(), &[manual::LANG][..]))).collect()
 }
 
 /// What other sites load to show our figures.
@@ -406,10 +417,24 @@ impl<'a> Lister<'a> {
             Ok(json!(review::questions(book, lang)?).to_string())
         });
         self.file("review/cards.tsv", move || Ok(review::cards(book, lang)));
-        self.page(search::PATH, "tool", search::about(lang), move || Ok(search::body(lang)));
-        self.file("search/search.json", move || {
-            let entries = serde_json::to_string(&search::entries(book, lang));
-            Ok(entries.map_err(|error| error.to_string())?)
+        self.page(search::PATH, "tool", search::about(lang), move || Ok(search::body(book, lang)));
+        self.file(&format!("{}{}", search::PATH, search::INDEX), move || {
+            Ok(json!(search::entries(book, lang)).to_string())
+        });
+    }
+
+    fn manual(&mut self) {
+        let Self { book, lang, .. } = *self;
+        let Some(manual) = book.manual.as_ref().filter(|_| lang == manual::LANG) else { return };
+        for page in manual.pages() {
+            let body = move || render::manual::body(page, manual, book);
+            self.page(&page.path, render::manual::CLASS, (&page.title, &page.description()), body);
+            for (name, picture) in &page.pictures {
+                self.file(&format!("{}{name}", page.path), || Ok(picture.bytes.as_slice()));
+            }
+        }
+        self.file(&format!("{}{}", manual::PATH, search::INDEX), || {
+            Ok(json!(search::manual_entries(manual)).to_string())
         });
     }
 

@@ -4,6 +4,7 @@ use crate::{
     content::{
         attachment::DOWNLOADS,
         files::{self, hash},
+        manual,
     },
     output::{
         bundle::{Bundle, WORKER},
@@ -42,7 +43,11 @@ fn list(site: &Path) -> Result<Map<String, Value>, Problem> {
         let name = if is_page { name.trim_end_matches("index.html").to_owned() } else { name };
         (name, hash(&bytes).into())
     };
-    let is_read = |(name, _): &(String, _)| !name.split('/').any(|part| ONLINE.contains(&part));
+    // Learners would download the manual for nothing.
+    let manual = format!("{}/{}", manual::LANG.as_tag(), manual::PATH);
+    let is_read = |(name, _): &(String, _)| {
+        !name.starts_with(&manual) && !name.split('/').any(|part| ONLINE.contains(&part))
+    };
     Ok(files::all(site)?.into_iter().filter(is_read).map(named).collect())
 }
 

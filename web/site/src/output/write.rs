@@ -1,7 +1,7 @@
 //! Builds a site: writes all its files to a folder.
 
 use crate::{
-    content::{borrow, course},
+    content::{borrow, course, manual},
     output::{
         catalog::{Catalog, File, Plan},
         file::{put, write},
@@ -36,12 +36,13 @@ pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
     })
 }
 
-/// Writes the sources of this project's course to `folder`. Returns the folder of its lessons.
+/// Writes the sources of this project's course and manual to `folder`. Returns the folder of its lessons.
 ///
 /// # Errors
 /// When a file can't be written.
 pub fn unpack_course(folder: &Path) -> Result<PathBuf, Problem> {
     course::files().iter().try_for_each(|(name, text)| put(&folder.join(name), text))?;
+    manual::FILES.iter().try_for_each(|(name, bytes)| write(&folder.join(name), bytes))?;
     Ok(folder.join("lessons"))
 }
 

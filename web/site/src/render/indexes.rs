@@ -62,7 +62,7 @@ pub fn all(book: &Book, lang: Lang) -> Vec<Index<'_>> {
     }
     if !book.questions.is_empty() {
         all.push(list("questions/", questions, move || {
-            html! { (search::field()) (lists::questions(book, "", lang)) }
+            html! { (search::field(book)) (lists::questions(book, "", lang)) }
         }));
     }
     if !book.incidents.is_empty() {

@@ -173,9 +173,16 @@ pub fn question(
     let setup = |name: &str, text: &str| lesson.embedded_setup(name, text, lang);
     let mut data = island_data::of_question(lesson, question, setup, lang)?;
     feedback::add_to(&mut data, book)?;
+    quiz_with_data(data)
+}
+
+/// A quiz whose data is all in the page.
+pub fn quiz_with_data(data: QuizData) -> Result<Markup, Problem> {
+    let lang = data.lang;
+    let lesson = data.lesson.clone();
     let script = script(&data, lang);
     Ok(
-        html! { fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson.id) { (quiz_picture(data)?) (script) } },
+        html! { fencelab-quiz lang=(html_lang(lang)) data-lesson=(lesson) { (quiz_picture(data)?) (script) } },
     )
 }
 

@@ -4,7 +4,9 @@ mod header;
 
 use crate::{
     content::{book::Author, link::is_link},
-    render::{course::Position, lab, lang::html_lang, notices, package::Medium, place::Place},
+    render::{
+        course::Position, lab, lang::html_lang, manual, notices, package::Medium, place::Place,
+    },
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{Words, bilingual};
@@ -50,6 +52,7 @@ pub struct Site {
     pub has_syntax: bool,
     /// Whether there is a page for instructors.
     pub has_teach: bool,
+    pub has_manual: bool,
     /// The pages of an author's site that have texts from this project's course.
     pub borrowed: Vec<String>,
 }
@@ -91,6 +94,11 @@ impl Page<'_> {
     /// Whether it's one of the lab's two pages, which fill the window and don't scroll.
     fn is_lab(&self) -> bool {
         self.class == lab::CLASS
+    }
+
+    /// Whether it's a page of the manual, which has no twin in the other language.
+    fn is_manual(&self) -> bool {
+        self.class == manual::CLASS
     }
 
     /// In the lab, a phone's keyboard makes the page smaller, so that it never covers the line that's being typed.
@@ -145,7 +153,7 @@ pub fn document(page: &Page, site: &Site) -> String {
                 meta property="og:title" content=(page.title);
                 meta property="og:description" content=(page.description);
                 meta property="og:locale" content=(pick!(page.lang, zh: "zh_CN", en: "en_GB"));
-                @if page.address.is_none() { meta name="robots" content="noindex"; } @else if site.langs.len() > 1 {
+                @if page.address.is_none() { meta name="robots" content="noindex"; } @else if site.langs.len() > 1 && !page.is_manual() {
                     @for lang in &site.langs {
                         link rel="alternate" hreflang=(html_lang(*lang)) href=(alternate(page, *lang, place));
                     }
@@ -239,6 +247,7 @@ fn small_print(page: &Page, site: &Site) -> Markup {
         p {
             // What others write has the licence that they choose.
             @match site.author {
+                Author::Project if page.is_manual() => "Code and manual: MIT or Apache-2.0. ",
                 Author::Project => {
                     (pick!(lang, zh: "文字与时间线：", en: "Text and timelines: "))
                     a href="https://creativecommons.org/licenses/by/4.0/" { "CC BY 4.0" }
@@ -272,9 +281,10 @@ fn small_print(page: &Page, site: &Site) -> Markup {
     }
 }
 
-/// The relative path to the same page in another language.
+/// The relative path to the same page in another language or, from the manual, to that language's front page.
 fn to_lang(page: &Page, lang: Lang) -> String {
-    format!("{}{}/{}", page.root, lang.as_tag(), page.path)
+    let path = if page.is_manual() { "" } else { page.path };
+    format!("{}{}/{path}", page.root, lang.as_tag())
 }
 
 /// A link from a lesson's data. What isn't the address of a page stays text.
@@ -404,6 +414,7 @@ mod tests {
                 has_lab,
                 has_syntax: false,
                 has_teach: false,
+                has_manual: false,
                 has_long_front: false,
                 has_levels: false,
                 has_questions: false,

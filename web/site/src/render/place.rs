@@ -48,24 +48,24 @@ impl Place {
 
     /// The sitemap: the page at the root, and the pages at `paths` in each of these languages, linked
     /// to each other.
-    pub(crate) fn sitemap(&self, paths: &[String], langs: &[Lang]) -> Option<String> {
+    pub(crate) fn sitemap(&self, pages: &[(String, &[Lang])]) -> Option<String> {
         let root = escape(&self.address("")?).into_owned();
         let mut map = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
                        <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\" \
                        xmlns:xhtml=\"http://www.w3.org/1999/xhtml\">\n"
             .to_owned();
         let _ = writeln!(map, "<url><loc>{root}</loc></url>");
-        for path in paths {
+        for (path, langs) in pages {
             let in_lang = |lang: Lang| format!("{root}{}/{}", lang.as_tag(), escape(path));
             let mut others: String = String::new();
-            for lang in langs {
+            for lang in *langs {
                 let (tag, at) = (html_lang(*lang), in_lang(*lang));
                 let _ = write!(
                     others,
                     "<xhtml:link rel=\"alternate\" hreflang=\"{tag}\" href=\"{at}\"/>"
                 );
             }
-            for lang in langs {
+            for lang in *langs {
                 let _ = writeln!(map, "<url><loc>{}</loc>{others}</url>", in_lang(*lang));
             }
         }
@@ -109,7 +109,7 @@ mod tests {
     fn only_a_place_with_a_host_has_addresses() {
         let folder = Place::parse("/a/").expect("it is a folder");
         assert_eq!(
-            (folder.address("en/"), folder.sitemap(&[], &Lang::ALL), folder.robots()),
+            (folder.address("en/"), folder.sitemap(&[]), folder.robots()),
             (None, None, None)
         );
         let whole = Place::parse("https://host/a/").expect("it is a whole address");
@@ -121,8 +121,8 @@ mod tests {
     #[test]
     fn each_page_of_the_sitemap_names_all_its_languages() {
         let place = Place::parse("https://host/a&b/").expect("it is a whole address");
-        let paths = [String::new(), "lab/".to_owned()];
-        let map = place.sitemap(&paths, &Lang::ALL).expect("the host is known");
+        let pages = ["", "lab/"].map(|path| (path.to_owned(), Lang::ALL.as_slice()));
+        let map = place.sitemap(&pages).expect("the host is known");
         let entry = |lang: &str, path: &str| {
             format!(
                 "<url><loc>https://host/a&amp;b/{lang}/{path}</loc>\

@@ -1,10 +1,11 @@
 //! The instructor page's warning that it's open at an address that students can't reach. The page's script shows it.
 
+use crate::{content::book::Book, render::manual};
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
 
 /// The warning, with a field for the site's public address.
-pub fn form(lang: Lang) -> Markup {
+pub fn form(book: &Book, lang: Lang) -> Markup {
     html! {
         section #address data-address hidden {
             div.address-note {
@@ -20,8 +21,9 @@ pub fn form(lang: Lang) -> Markup {
                 p #address-problem role="alert" {}
                 p.hint {
                     (pick!(lang,
-                        zh: "还没有这样的网址？随命令附带的docs/install.md讲了怎样部署。SCORM课件包、幻灯片和打印的试卷不需要网址。",
-                        en: "No such address yet? docs/install.md, which comes with the command, says how to host the site. SCORM packages, slides and printed sheets need none."))
+                        zh: "还没有这样的网址？SCORM课件包、幻灯片和打印的试卷不需要网址。",
+                        en: "No such address yet? SCORM packages, slides and printed sheets need none. "))
+                    (manual::see("install/#host-the-site", pick!(lang, zh: "怎样部署网站", en: "How to host the site"), book, lang))
                 }
             }
         }

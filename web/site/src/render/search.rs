@@ -4,6 +4,7 @@ use crate::{
     content::{
         book::Book,
         lesson::Lesson,
+        manual::{self, Manual},
         prose::{outermost, plain},
     },
     render::{check_sql, guide, lab, level_pages, syntax},
@@ -15,6 +16,9 @@ use serde::Serialize;
 
 /// The page's path below the root of a language.
 pub const PATH: &str = "search/";
+
+/// The name of an index's file. The course's is beside the search's page, and the manual's beside its list of pages.
+pub const INDEX: &str = "search.json";
 
 /// A section of a page.
 #[derive(Default, Serialize)]
@@ -41,12 +45,12 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(lang: Lang) -> Markup {
+pub fn body(book: &Book, lang: Lang) -> Markup {
     let (title, about) = about(lang);
     html! {
         h1 { (title) }
         div.short { p { (about) } }
-        div data-search="search.json" {
+        div data-search=(INDEX) data-manual=[manual_index(book)] {
             noscript { p { (pick!(lang,
                 zh: "搜索需要JavaScript。也可以从首页进入每个页面。",
                 en: "Search needs JavaScript. You can also get to every page from the front page.")) } }
@@ -55,8 +59,42 @@ pub fn body(lang: Lang) -> Markup {
 }
 
 /// The same search, for another page directly below the root of a language. Without scripts, it shows nothing.
-pub fn field() -> Markup {
-    html! { div data-search-field={ "../" (PATH) "search.json" } {} }
+pub fn field(book: &Book) -> Markup {
+    html! { div data-search-field={ "../" (PATH) (INDEX) } data-manual=[manual_index(book)] {} }
+}
+
+/// A search of the manual alone, for its list of pages.
+pub fn field_of_manual() -> Markup {
+    html! { div data-search-field=(INDEX) {} }
+}
+
+/// The manual has an index of its own, so that it stays out of the offline copy, and its hits come last.
+fn manual_index(book: &Book) -> Option<String> {
+    book.manual.as_ref().map(|_| format!("../{}{INDEX}", manual::from_home(manual::PATH)))
+}
+
+/// The manual's index, which serves both languages.
+pub fn manual_entries(manual: &Manual) -> Vec<Entry> {
+    let mut entries = Vec::new();
+    for page in manual.parts.iter().flat_map(|part| &part.pages) {
+        let title = format!("{} · {}", manual.index.title, page.title);
+        let path = manual::from_home(&page.path);
+        let mut entry = Entry { title: title.clone(), path: path.clone(), ..Entry::default() };
+        for part in page.markdown() {
+            if let [(_, Event::Start(Tag::Heading { id: Some(id), .. })), ..] = part {
+                entries.push(entry);
+                entry = Entry {
+                    title: format!("{title} · {}", plain(part)),
+                    path: format!("{path}#{id}"),
+                    ..Entry::default()
+                };
+            } else {
+                entry.text += &plain(part);
+            }
+        }
+        entries.push(entry);
+    }
+    entries
 }
 
 /// The search index.

@@ -20,15 +20,20 @@ pub fn list(lesson: &Lesson, lang: Lang) -> Markup {
         return html! {};
     }
 
-    let label = pick!(lang, zh: "本课目录", en: "Sections");
+    let items = html! {
+        @for section in sections {
+            li data-covered[section.is_covered] { a href={ "#" (section.id) } { (section.text) } }
+        }
+    };
+    nav(pick!(lang, zh: "本课目录", en: "Sections"), items)
+}
+
+/// Any list in that place.
+pub fn nav(label: &str, items: Markup) -> Markup {
     html! {
         nav.sections aria-label=(label) {
             button type="button" popovertarget=(LIST_ID) { (label) }
-            ol id=(LIST_ID) popover {
-                @for section in sections {
-                    li data-covered[section.is_covered] { a href={ "#" (section.id) } { (section.text) } }
-                }
-            }
+            ol id=(LIST_ID) popover { (items) }
         }
     }
 }

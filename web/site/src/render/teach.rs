@@ -5,7 +5,7 @@ mod picker;
 
 use crate::{
     content::{book::Book, class, lesson::Lesson, variants::Variants},
-    render::public_address,
+    render::{manual, public_address},
 };
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
@@ -36,6 +36,15 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
     html! {
         h1 { (title) }
         div.short { p { (about) } }
+        @if book.manual.is_some() {
+            p {
+                (pick!(lang,
+                    zh: "想用自己的图、测验和课？请看",
+                    en: "For figures, quizzes and lessons of your own, see "))
+                (manual::see("#teach", pick!(lang, zh: "手册", en: "the manual"), book, lang))
+                (pick!(lang, zh: "。", en: "."))
+            }
+        }
         div.teach-start {
             @if let Some(class) = &book.class { (plan(class, lang)) }
             @if book.self_tests().next().is_some() { (self_tests(book, lang)) }
@@ -44,9 +53,9 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
         @if has_packages || !book.levels.is_empty() {
             (picker::section(book, lang))
         } @else {
-            (public_address::form(lang))
+            (public_address::form(book, lang))
         }
-        @if book.class.is_some() || book.variants.is_some() { (homework(lang)) }
+        @if book.class.is_some() || book.variants.is_some() { (homework(book, lang)) }
         @if let Some(variants) = &book.variants { (questions(variants, lang)) }
     }
 }
@@ -73,7 +82,7 @@ fn self_tests(book: &Book, lang: Lang) -> Markup {
 }
 
 /// The statement on the slides doesn't solve this challenge.
-fn homework(lang: Lang) -> Markup {
+fn homework(book: &Book, lang: Lang) -> Markup {
     let command = pick!(lang,
         zh: "fencelab grade sql-null \\\n  作业.zip --lang zh \\\n  -o 成绩.csv",
         en: "fencelab grade sql-null \\\n  class.zip -o grades.csv",
@@ -100,8 +109,9 @@ fn homework(lang: Lang) -> Markup {
             }
             p.hint {
                 (pick!(lang,
-                    zh: "关卡的页面里有答案，所以正式的作业请自己出题。做法在随命令附带的docs/homework.md里。",
-                    en: "A level's page has its solution, so write your own exercise for marks that matter. docs/homework.md, which comes with the command, says how."))
+                    zh: "关卡的页面里有答案，所以正式的作业请自己出题。",
+                    en: "A level's page has its solution, so write your own exercise for marks that matter. "))
+                (manual::see("homework/", pick!(lang, zh: "怎样出题和评分", en: "How to set and grade homework"), book, lang))
             }
         }
     }

@@ -199,7 +199,7 @@ fn take_covered(event: &mut Event<'static>) -> bool {
 }
 
 /// As GitHub makes it: <https://docs.github.com/en/get-started/writing-on-github/getting-started-with-writing-and-formatting-on-github/basic-writing-and-formatting-syntax#section-links>
-fn slug(text: &str) -> String {
+pub fn slug(text: &str) -> String {
     let kept = |letter: char| match letter {
         _ if letter.is_whitespace() => Some('-'),
         _ => (letter.is_alphanumeric() || "-_".contains(letter)).then_some(letter),

@@ -1,12 +1,15 @@
 //! The header of every page: where you are, a few links, and a menu with the rest.
 
 use super::{NAME, Page, Site, small_print, to_lang};
-use crate::render::{
-    check_sql,
-    course::{LESSONS_ID, Position},
-    lab,
-    lang::{html_lang, own_name},
-    search,
+use crate::{
+    content::manual,
+    render::{
+        check_sql,
+        course::{LESSONS_ID, Position},
+        lab,
+        lang::{html_lang, own_name},
+        search,
+    },
 };
 use fencelab::{pick, say, wording::Lang};
 use maud::{Markup, html};
@@ -121,6 +124,11 @@ fn other_links(site: &Site, lang: Lang) -> Vec<Link> {
         (site.has_incidents, "incidents/", pick!(lang, zh: "真实事故", en: "Incidents")),
         (true, "review/", pick!(lang, zh: "复习", en: "Review")),
         (site.has_glossary, "glossary/", pick!(lang, zh: "词汇表", en: "Glossary")),
+        (
+            site.has_manual,
+            &manual::from_home(manual::PATH),
+            pick!(lang, zh: "手册（英文）", en: "Manual"),
+        ),
     ])
 }
 

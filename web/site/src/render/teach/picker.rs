@@ -49,7 +49,7 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
     html! {
         section #embed data-embeds {
             h2 { (pick!(lang, zh: "放进你的课程页面", en: "Put it in your course page")) }
-            (public_address::form(lang))
+            (public_address::form(book, lang))
             label {
                 (pick!(lang, zh: "从哪里选", en: "Choose from"))
                 select name="group" autocomplete="off" {
