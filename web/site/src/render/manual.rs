@@ -3,7 +3,6 @@
 use crate::{
     content::{
         book::Book,
-        figure,
         files::hash,
         manual::{self, Block, LANG, Manual, ManualPage, Part},
         quiz_blocks,
@@ -14,7 +13,7 @@ use crate::{
 use fencelab::{pick, wording::Lang};
 use fencelab_diagram::controls::{Setup, element_setup};
 use fencelab_playground::{FigureProps, QuizData};
-use maud::{Markup, html};
+use maud::{Markup, PreEscaped, html};
 use pulldown_cmark::HeadingLevel;
 
 /// The class of the manual's pages.
@@ -43,17 +42,8 @@ pub fn body(page: &ManualPage, manual: &Manual, book: &Book) -> Result<Markup, P
     let mut blocks = Vec::new();
     for block in &page.blocks {
         blocks.push(match block {
-            Block::Markdown(events) => markdown.html(events),
-            Block::Timeline(text) => {
-                let folded = Setup { is_folded: true, ..Setup::default() };
-                timeline(text, figure::complete(text, folded))?
-            }
-            Block::OwnFigure { line, text } => {
-                let setup = element_setup(text, &|_| None, LANG).map_err(|mut mistakes| {
-                    Problem::from(mistakes.remove(0).message).at(page.place(*line))
-                })?;
-                timeline(text, setup)?
-            }
+            Block::Markdown(events) => with_focusable_code(markdown.html(events)),
+            Block::Timeline { line, text } => timeline(text, *line, page)?,
             Block::Quiz { line, text } => quiz(text, *line, page, book)?,
         });
     }
@@ -72,12 +62,20 @@ pub fn body(page: &ManualPage, manual: &Manual, book: &Book) -> Result<Markup, P
     })
 }
 
+/// On a phone, code scrolls sideways, and that has to work by keyboard too.
+fn with_focusable_code(html: Markup) -> Markup {
+    PreEscaped(html.into_string().replace("<pre>", "<pre tabindex=\"0\">"))
+}
+
 /// What a reader changes or answers is stored under this name, so it follows the example's text and not its place.
 fn example_name(text: &str) -> String {
     format!("{CLASS}-{}", hash(text.as_bytes()))
 }
 
-fn timeline(text: &str, setup: Setup) -> Result<Markup, Problem> {
+fn timeline(text: &str, fence: usize, page: &ManualPage) -> Result<Markup, Problem> {
+    let setup = element_setup(text, &|_| None, LANG)
+        .map_err(|mut mistakes| Problem::from(mistakes.remove(0).message).at(page.place(fence)))?;
+    let setup = Setup { is_standalone: false, is_folded: true, ..setup };
     island::figure(FigureProps::new(CLASS, &example_name(text), text, setup, LANG))
 }
 

@@ -27,16 +27,18 @@ pub struct ManualPage {
     pub pictures: Attachments,
 }
 
-/// A part of a page. An example's code is followed by what it makes.
+/// A part of a page. An example's code is followed by what it makes, with the line of its fence.
 pub enum Block {
     /// One paragraph, heading, list, table or piece of code.
     Markdown(Vec<Placed>),
-    /// A timeline, which readers can edit as in a lesson.
-    Timeline(String),
-    /// A timeline in an example of Markdown, which is shown as on the reader's own page.
-    OwnFigure { line: usize, text: String },
-    /// A quiz in an example of Markdown.
-    Quiz { line: usize, text: String },
+    Timeline {
+        line: usize,
+        text: String,
+    },
+    Quiz {
+        line: usize,
+        text: String,
+    },
 }
 
 /// A heading below the page's title.
@@ -97,7 +99,7 @@ impl ManualPage {
     pub fn markdown(&self) -> impl Iterator<Item = &[Placed]> {
         self.blocks.iter().filter_map(|block| match block {
             Block::Markdown(events) => Some(events.as_slice()),
-            Block::Timeline(_) | Block::OwnFigure { .. } | Block::Quiz { .. } => None,
+            Block::Timeline { .. } | Block::Quiz { .. } => None,
         })
     }
 
@@ -118,7 +120,7 @@ impl ManualPage {
                 html.starts_with("<!--")
             }
             [(_, Event::Start(Tag::Paragraph)), (_, Event::Start(Tag::Image { .. })), ..] => {
-                matches!(self.blocks.last(), Some(Block::Timeline(_)))
+                matches!(self.blocks.last(), Some(Block::Timeline { .. }))
             }
             _ => false,
         }
@@ -195,7 +197,7 @@ fn example(events: &[Placed]) -> Option<Block> {
         return None;
     };
     if **language == *TIMELINE {
-        return Some(Block::Timeline(plain(events)));
+        return Some(Block::Timeline { line: *line, text: plain(events) });
     }
     if &**language != "markdown" {
         return None;
@@ -204,7 +206,7 @@ fn example(events: &[Placed]) -> Option<Block> {
     let [inner] = <[_; 1]>::try_from(code_blocks(&plain(events))).ok()?;
     let line = line + inner.line;
     match inner.fence.language.as_str() {
-        TIMELINE => Some(Block::OwnFigure { line, text: inner.text }),
+        TIMELINE => Some(Block::Timeline { line, text: inner.text }),
         QUIZ => Some(Block::Quiz { line, text: inner.text }),
         _ => None,
     }
