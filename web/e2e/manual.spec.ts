@@ -18,7 +18,7 @@ test("each link of the manual leads to a page of the site, and to a place in it"
   const pages = new Set(["/en/manual/", "/en/teach/", "/zh/teach/"]);
   for (const path of pages) {
     for (const [, link = ""] of (await textOf(path)).matchAll(/<(?:a|img) [^>]*?(?:href|src)="([^":]*)"/g)) {
-      const { pathname, hash } = new URL(link, baseURL + path);
+      const { pathname, hash } = new URL(link, new URL(path, baseURL));
       if (!pathname.includes("/manual/")) continue;
       expect(hash === "" || (await textOf(pathname)).includes(` id="${hash.slice(1)}"`), `${path}: ${link}`).toBe(true);
       pages.add(pathname);
@@ -59,10 +59,14 @@ test("the search finds the manual below the course's own hits, and works without
     ["Playwright", "ci"],
     ["SCORM", "scores"],
     ["LockService", "library"],
+    ["安装", "install"],
   ] as const) {
     await page.getByRole("searchbox").fill(query);
     await expect(page.locator(`.found li[lang=en] a[href*="/en/manual/${path}/"]`).first()).toBeVisible();
   }
+
+  await page.goto("/en/manual/?q=leases.acquire(now");
+  await expect(found.first()).toHaveText(/Upgrading/);
 
   await page.goto("/en/search/?q=watchdog");
   await expect(found.last()).toHaveText(/^Manual · /);

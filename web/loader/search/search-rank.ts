@@ -21,6 +21,9 @@ const SHARE_MIN = 1 / 3;
 // Nearly every section says "lock", so a result needs this share of the best one's score.
 const SCORE_MIN = 1 / 4;
 
+// A name such as `leases.acquire` or `--deny` is made of common words, so its exact places come first.
+const NAME_IN_CODE = /\w[._]\w|--\w/;
+
 const HAN = /\p{sc=Han}/u;
 
 function stem(word: string): string {
@@ -84,7 +87,8 @@ export class Index {
   // The best come first. For a term of the glossary, the lesson that explains it is at least second: counting words
   // would prefer the many pages that only use the term.
   find(query: string): Entry[] {
-    const ranked = this.#ranked(query);
+    const exact = NAME_IN_CODE.test(query) ? this.#literally(query) : [];
+    const ranked = [...exact, ...this.#ranked(query)];
     const asked = termsOf(query).join();
     const entries = this.#sections.map(({ entry }) => entry);
     const explaining = entries.filter(({ explains }) => explains?.some((term) => termsOf(term).join() === asked));

@@ -58,6 +58,11 @@ export const SYNONYMS = [
   "reply, response, 响应, 答复, 应答",
   "vs, versus, difference, 对比, 区别, 选型",
   "interview, 面试, 面试题, 八股, 八股文, 面经",
+  "manual, docs, documentation, 手册, 文档",
+  "install, 安装",
+  "upgrade, 升级",
+  "grade, 批改, 评分",
+  "embed, 嵌入",
   "lab, workbench, playground, 演练场, 工作台",
 ].map((line) => line.split(", "));
 
