@@ -38,9 +38,9 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Take the course in your browser: lessons, levels and the lab, in Chinese and English, and the manual
+    /// Take the course in your browser: lessons, levels and the lab, in Chinese and English
     ///
-    /// It's served on this machine only, and needs no network. Your browser keeps your progress for each port.
+    /// It's served with the manual, on this machine only, and needs no network. Your browser keeps your progress for each port.
     #[command(after_help = "Example: fencelab learn")]
     Learn {
         /// The port. If it's taken, the next free one is used
@@ -88,9 +88,10 @@ enum Command {
     },
     /// Try every order of a program, a timeline or an SQL script, and print one in which something goes wrong
     ///
-    /// Each client's lines keep their order, and their times are ignored (/en/manual/explorer/ in `fencelab learn`). Exit status: 0
-    /// when it is safe in every order, 1 when something can go wrong, 2 when the text can't be read or the
-    /// server can't be used, 3 when the search stopped early, 4 when nothing goes wrong but nothing is proved.
+    /// Each client's lines keep their order, and their times are ignored. `fencelab learn` has the rules, at
+    /// /en/manual/explorer/. Exit status: 0 when it is safe in every order, 1 when something can go wrong,
+    /// 2 when the text can't be read or the server can't be used, 3 when the search stopped early, 4 when
+    /// nothing goes wrong but nothing is proved.
     #[command(
         after_help = "Examples: fencelab explore late.tl --policies\n          fencelab explore withdraw.sql --faults 1\n          fencelab explore queue.sql --on postgresql://localhost/postgres"
     )]
@@ -212,9 +213,9 @@ enum Command {
     },
     /// Grade students' files or links against an exercise, and print CSV: who, result, why
     ///
-    /// Your goals count, whatever goals a student has written (/en/manual/homework/ in `fencelab learn`). The result is `pass`, `fail`, or
-    /// `stopped` without a verdict. Exit status: 0 if all pass, 1 if one fails, 2 if the exercise can't be used or the
-    /// table can't be written, 3 if one was stopped.
+    /// Your goals count, whatever goals a student has written. `fencelab learn` has the rules, at
+    /// /en/manual/homework/. The result is `pass`, `fail`, or `stopped` without a verdict. Exit status: 0 if all
+    /// pass, 1 if one fails, 2 if the exercise can't be used or the table can't be written, 3 if one was stopped.
     #[command(
         after_help = "Examples: fencelab grade my-lessons/02-timeline/when-to-raise submissions -o grades.csv\n          fencelab grade sql-price download.zip --roster class.csv --answer price.sql\n          fencelab grade stock.tl links.csv"
     )]

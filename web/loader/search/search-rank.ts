@@ -5,6 +5,8 @@ import { FILLERS, SYNONYMS } from "./search-words";
 
 export interface Entry {
   title: string;
+  // For a section of the manual, what stands before its title.
+  within?: string;
   path: string;
   text: string;
   also: string;

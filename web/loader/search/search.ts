@@ -95,9 +95,9 @@ async function load(address: string): Promise<Index> {
 function item(entry: Entry, query: string): HTMLElement {
   const [item, link, text] = [document.createElement("li"), document.createElement("a"), document.createElement("p")];
   link.href = `../${entry.path}`;
-  link.textContent = entry.title;
+  link.textContent = entry.within ? `${entry.within} · ${entry.title}` : entry.title;
   // The manual is in English, also in the Chinese search.
-  if (entry.path.startsWith("../en/")) item.lang = "en";
+  if (entry.within) item.lang = "en";
   const rest = fromBestSentence(entry.text, query);
   text.textContent = rest.length > EXCERPT ? `${rest.slice(0, EXCERPT)}…` : rest;
   item.append(link, text);

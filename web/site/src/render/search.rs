@@ -25,6 +25,9 @@ pub const INDEX: &str = "search.json";
 pub struct Entry {
     /// The page's title, and the heading.
     title: String,
+    /// Stands before the title, and isn't searched. In the manual, a page's title would lift all its sections.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    within: String,
     /// The path below the root of the language.
     path: String,
     /// The text of the section.
@@ -75,16 +78,27 @@ fn manual_index(book: &Book) -> Option<String> {
 
 /// The manual's index, which serves both languages.
 pub fn manual_entries(manual: &Manual) -> Vec<Entry> {
-    let mut entries = Vec::new();
+    let mut entries = vec![Entry {
+        title: manual.index.title.clone(),
+        within: "Fencelab".to_owned(),
+        path: manual::from_home(&manual.index.path),
+        text: manual.index.description(),
+        ..Entry::default()
+    }];
     for page in manual.parts.iter().flat_map(|part| &part.pages) {
-        let title = format!("{} · {}", manual.index.title, page.title);
         let path = manual::from_home(&page.path);
-        let mut entry = Entry { title: title.clone(), path: path.clone(), ..Entry::default() };
+        let mut entry = Entry {
+            title: page.title.clone(),
+            within: manual.index.title.clone(),
+            path: path.clone(),
+            ..Entry::default()
+        };
         for part in page.markdown() {
             if let [(_, Event::Start(Tag::Heading { id: Some(id), .. })), ..] = part {
                 entries.push(entry);
                 entry = Entry {
-                    title: format!("{title} · {}", plain(part)),
+                    title: plain(part),
+                    within: format!("{} · {}", manual.index.title, page.title),
                     path: format!("{path}#{id}"),
                     ..Entry::default()
                 };
