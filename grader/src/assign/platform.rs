@@ -1,4 +1,6 @@
-//! The names that Moodle and Canvas give to the files of a download (docs/homework.md).
+//! The names that Moodle and Canvas give to the files of a download: `Ana Ruiz_101_assignsubmission_…` and
+//! `ruizana_201_9001_stock.tl`. Canvas' come from
+//! [its exporter](https://github.com/instructure/canvas-lms/blob/05e9653c12ef7afc65815ca84e5da7aa2e4c3bd3/lib/content_zipper.rb) (read, not run).
 
 use super::student::{IdSource, Student};
 use crate::words::{is_date, is_impersonal, is_number};
