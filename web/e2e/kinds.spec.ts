@@ -109,7 +109,7 @@ test("a search finds words in both languages and leads to their place", async ({
   await page.goto("/en/search/?q=promise%20fence");
   await page.locator(".found a").first().click();
   await expect(page.locator("h1")).toBeVisible();
-  await page.goto("/en/search/?q=%3Cimg%20src%3Dx%3E");
+  await page.goto("/en/search/?q=%3Cimg%20onerror%3Dbanana%3E");
   await expect(page.getByRole("status")).toContainText("Nothing found");
 });
 
