@@ -166,6 +166,15 @@ test("an answer without a fix points to the lab's cases", async ({ page }) => {
 });
 
 test("a long search says how far it is, and stops when asked", async ({ page }) => {
+  // A fast machine reaches the limit of states in under a second, before the click. So the worker's answer never arrives.
+  await page.addInitScript(() => {
+    window.Worker = class extends Worker {
+      constructor(address: string | URL, options?: WorkerOptions) {
+        super(address, options);
+        this.addEventListener("message", (event) => "explored" in event.data && event.stopImmediatePropagation());
+      }
+    };
+  });
   const { root, text } = await Timeline.open(page, "en");
   const client = (name: string): string =>
     ["acquire", "read", 'write "x" from read', "release", "acquire", "read", 'write "y" from read', "release"]
