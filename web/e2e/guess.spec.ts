@@ -1,5 +1,5 @@
 // The prose below a guess explains its answer, so it waits for the guess.
-import { expect } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
 import { test } from "./fixtures";
 import { question, scrollToTop } from "./lesson";
 
@@ -43,6 +43,11 @@ test("sections that give the answer away wait for the guess, too, unless a link 
   await expect(page.locator(".after-guess").getByRole("button", { name: "Copy" })).toHaveCount(2);
 });
 
+// A new figure takes its width from a ResizeObserver, just before its first paint. A later observer is called after that
+// one, even while the clock is paused.
+const untilMeasured = (part: Locator): Promise<void> =>
+  part.evaluate((element) => new Promise<void>((done) => new ResizeObserver(() => done()).observe(element)));
+
 for (const width of [390, 1280]) {
   test(`${width} px: the question's picture goes on where it is, and its sentence comes last`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
@@ -62,6 +67,7 @@ for (const width of [390, 1280]) {
     await page.clock.pauseAt(Date.now() + 60_000);
     await guess.getByRole("button", { name: "Run it" }).click();
     await expect(guess.locator(".fl-revealing")).toBeVisible();
+    await untilMeasured(guess);
     expect(await ticks()).toEqual(inPlace);
     await expect(guess.locator(".fl-alive .fl-stopped-here")).toHaveCount(0);
     await expect(guess.locator(".fl-after-picture")).toHaveCSS("opacity", "0");
