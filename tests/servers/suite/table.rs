@@ -141,7 +141,7 @@ impl Table {
         let lines = text.lines().filter(|line| !line.starts_with("|---"));
         let mut table: Vec<_> = lines.map(cells).collect();
         if table.is_empty() {
-            table.push(vec!["requests".to_owned()]);
+            table.push(vec!["case".to_owned()]);
         }
         Self(table)
     }
