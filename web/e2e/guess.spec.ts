@@ -43,8 +43,8 @@ test("sections that give the answer away wait for the guess, too, unless a link 
   await expect(page.locator(".after-guess").getByRole("button", { name: "Copy" })).toHaveCount(2);
 });
 
-// A new figure takes its width from a ResizeObserver, just before its first paint. A later observer is called after that
-// one, even while the clock is paused.
+// A new figure takes its width from a ResizeObserver, just before its first paint. Observers are called in the
+// order of their creation, even while the clock is paused, so this one is called once the figure has its width.
 const untilMeasured = (part: Locator): Promise<void> =>
   part.evaluate((element) => new Promise<void>((done) => new ResizeObserver(() => done()).observe(element)));
 
