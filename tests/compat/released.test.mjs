@@ -207,3 +207,23 @@ test("346db866: an author's claims keep their keys and beliefs, and those belief
   const quiz = text("346db866/hosted/en/self-test/quiz-claims.json");
   for (const [, sentence] of sentences) assert.ok(quiz.includes(sentence), sentence);
 });
+
+for (const lang of ["zh", "en"]) {
+  test(`841fec2e, ${lang}: each new question has its id, its options, its key and its beliefs`, () => {
+    hasEntries(questions(join(target, "site"), lang, api.run), "841fec2e/keys.json", 40);
+    hasEntries(beliefs(join(target, "site"), lang), "841fec2e/beliefs.json", 100);
+  });
+}
+
+test("841fec2e: an author's quiz blocks and fixes build, with the same keys and every promise", () => {
+  const { status, stderr } = fencelab("841fec2e", "build lessons --output hosted");
+  assert.equal(status, 0, stderr);
+  const site = join(place, "841fec2e/hosted");
+  hasEntries(questions(site, "en", api.run), "841fec2e/lesson-keys.json", 10);
+
+  const promises = [...text("841fec2e/lessons/self-test/lesson.toml").matchAll(/^promise = "([^`]+?)"$/gm)];
+  assert.ok(promises.length >= 5);
+  const quiz = text("841fec2e/hosted/en/self-test/quiz-claims.json");
+  for (const [, promise] of promises) assert.ok(quiz.includes(promise), promise);
+  assert.ok(text("841fec2e/hosted/en/01-blocks/quiz-quiz-1.json").includes("The second buyer has to be told."));
+});

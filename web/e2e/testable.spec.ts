@@ -1,12 +1,9 @@
 // What users need to test their own pages: a status, eager loading, a seed, whole screenshots, and the manual's example.
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { readFileSync } from "node:fs";
 import { expect, type Locator } from "@playwright/test";
 import { encode } from "../loader/link/codec";
 import { test } from "./course";
+import { runUsersTest } from "./users-test";
 
 const STATUS = "data-fencelab-status";
 const FAR_DOWN = '<div style="height: 9000px"></div>';
@@ -118,13 +115,6 @@ test("a full-page screenshot of a lesson has every figure and quiz", async ({ pa
 test("the manual's Playwright test passes outside the checkout", ({ baseURL, launchOptions }) => {
   const manual = readFileSync(new URL("../../docs/ci.md", import.meta.url), "utf8");
   const [, html = "", spec = ""] = /## Test your page.*?```html\n(.*?)```.*?```js\n(.*?)```/s.exec(manual) ?? [];
-  const cwd = mkdtempSync(join(tmpdir(), "fencelab-playwright-"));
-  writeFileSync(join(cwd, "page.html"), html.replace("http://127.0.0.1:8041", baseURL ?? ""));
-  writeFileSync(join(cwd, "page.spec.mjs"), spec);
-  writeFileSync(join(cwd, "playwright.config.mjs"), `export default ${JSON.stringify({ use: { launchOptions } })}`);
-  symlinkSync(fileURLToPath(new URL("node_modules", import.meta.url)), join(cwd, "node_modules"));
-
-  const run = spawnSync("node_modules/.bin/playwright", ["test"], { cwd, encoding: "utf8", timeout: 55_000 });
-  rmSync(cwd, { recursive: true });
+  const run = runUsersTest(html, spec, baseURL ?? "", launchOptions);
   expect(run.status, run.stdout + run.stderr).toBe(0);
 });

@@ -121,6 +121,7 @@ fn comes_to_no_harm(setup: &Setup, system: &'static System) {
         tells_a_table_from_the_database_of_its_name(&shop);
     } else {
         released::answers_as_released(&shop.url_of_li());
+        released::answers_as_documented(&shop.url_of_li());
     }
     let rows = shop.ask(Some("shop"), &["SELECT id, balance FROM account"]);
     assert_eq!(rows, [[Value::Integer(7), Value::Integer(1)]]);

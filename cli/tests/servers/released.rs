@@ -23,6 +23,27 @@ const SCRIPTS: [(&str, &str, &[&str]); 10] = [
 const FREE_FIELDS: [&str; 8] =
     ["help", "message", "name", "note", "rules", "says", "states", "verdict"];
 
+/// The scripts in `tests/documented/sql/` that need a server, each with its further flags and its exit status.
+const DOCUMENTED: [(&str, &[&str], i32); 8] = [
+    ("lease", &[], 1),
+    ("lease-fenced", &[], 0),
+    ("reaper", &[], 1),
+    ("reaper-fenced", &[], 0),
+    ("queue", &[], 1),
+    ("queue-in-transaction", &[], 0),
+    ("outbox", &[], 1),
+    ("outbox-with-key", &["--faults", "1"], 0),
+];
+
+pub fn answers_as_documented(postgresql_url: &str) {
+    for (name, flags, status) in DOCUMENTED {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+        command.args(["explore", &format!("{COMPAT}/../documented/sql/{name}.sql")]).args(flags);
+        let output = command.args(["--on", postgresql_url]).env_clear().output().expect("it runs");
+        assert_eq!(output.status.code(), Some(status), "{name}");
+    }
+}
+
 pub fn answers_as_released(postgresql_url: &str) {
     for (release, name, flags) in SCRIPTS {
         let frozen = format!("{COMPAT}/{release}/on-server/{name}");

@@ -129,16 +129,17 @@ fn loader_tests() -> Outcome<Vec<PathBuf>> {
     Ok(tests.into_iter().filter_map(made).collect())
 }
 
-/// Tries the frozen inputs in `tests/compat/`.
+/// Tries the frozen inputs in `tests/compat/`, and the examples in `tests/documented/`.
 pub fn compat() -> Outcome {
     run(cargo().args(["test", "--workspace", "--test", "testsuite", "compat::"]))?;
     build_site()?;
     build_package()?;
     run(node_runner()?
         .args(
-            ["released", "figures", "element", "controls"]
+            ["released", "figures", "element", "controls", "quiz"]
                 .map(|name| format!("tests/compat/{name}.test.mjs")),
         )
+        .args(["command", "package"].map(|name| format!("tests/documented/{name}.test.mjs")))
         .env("FENCELAB_CLI", command_with_bundle()?.get_program())
         .env(browser::VARIABLE, browser::path()?))?;
     run(&mut playwright("compat")?)

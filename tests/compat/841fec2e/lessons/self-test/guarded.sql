@@ -1,0 +1,6 @@
+CREATE TABLE product (id int PRIMARY KEY, price int, last_n bigint NOT NULL);
+INSERT INTO product VALUES (7, 100, 40);
+
+-- worker A: price = 90
+-- worker B: price = 95
+UPDATE product SET price = :price, last_n = :token WHERE id = 7 AND last_n < :token;

@@ -1,0 +1,10 @@
+CREATE TABLE product (id int PRIMARY KEY, price int, last_n bigint NOT NULL);
+INSERT INTO product VALUES (7, 100, 40);
+
+-- worker A: price = 90
+-- worker B: price = 95
+BEGIN;
+SELECT last_n FROM product WHERE id = 7 FOR UPDATE;
+SELECT 1 WHERE :token > :last_n;
+UPDATE product SET price = :price, last_n = :token WHERE id = 7;
+COMMIT;

@@ -1,0 +1,6 @@
+lock L  lease 30s
+
+worker A, B:
+  acquire
+  wait 5s
+  release

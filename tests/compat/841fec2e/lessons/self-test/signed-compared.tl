@@ -1,0 +1,8 @@
+lock L  lease 30s  tokens uuid
+store S  accepts token > seen
+
+0s   A acquire
+5s   A pause 45s
+6s   A write "price 90"
+32s  B acquire
+38s  B write "price 95"

@@ -1,0 +1,87 @@
+// The documented command lines keep their exit statuses, and write their files.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, test } from "node:test";
+
+// Commands write files, so they run in a copy.
+const cwd = mkdtempSync(join(tmpdir(), "fencelab-documented-"));
+cpSync(new URL(".", import.meta.url), cwd, { recursive: true });
+after(() => rmSync(cwd, { recursive: true }));
+
+function fencelab(line, status) {
+  const result = spawnSync(process.env.FENCELAB_CLI, line.split(" "), { cwd, encoding: "utf8" });
+  assert.equal(result.status, status, `fencelab ${line}\n${result.stdout}${result.stderr}`);
+  return result.stdout;
+}
+
+const STATUSES = {
+  "run timelines/late.tl": 0,
+  "run timelines/late-fenced.tl": 0,
+  "run timelines/watchdog.tl": 0,
+  "run timelines/no-unit.tl": 2,
+  "check timelines/seed.tl timelines/job.tl timelines/restore.tl timelines/verdicts.tl": 0,
+  "check timelines/stock-raised.tl timelines/unique-key.tl": 0,
+  "check timelines/missing-arrow.tl": 2,
+  "check timelines/never-denied.tl": 2,
+  "explore timelines/counter.tl": 1,
+  "explore timelines/stock.tl": 1,
+  "explore timelines/stock.tl --short-pauses": 0,
+  "explore timelines/stock-raised.tl": 0,
+  "explore timelines/stock-raised.tl --faults 1": 1,
+  "explore timelines/stock-raised.tl --fault-kinds crash": 0,
+  "explore timelines/stock-raised.tl --states 5": 3,
+  "explore timelines/late-fenced.tl --policies --clocks-differ --out-of-order": 0,
+  "explore sql/price.sql": 1,
+  "explore sql/price-fenced.sql": 0,
+  "explore sql/timeout.sql": 1,
+  "explore sql/timeout-checked.sql": 0,
+  "check markdown/figure.md markdown/dragged-figure.md markdown/counter.md markdown/claim-with-fix.md": 0,
+  "check lessons": 0,
+  "fmt --check timelines/stock.tl": 0,
+  "explain no-unit": 0,
+};
+
+for (const [line, status] of Object.entries(STATUSES)) {
+  test(`fencelab ${line}`, () => void fencelab(line, status));
+}
+
+test("the JSON has the fields that the manual names", () => {
+  const { headline, passed } = JSON.parse(fencelab("run timelines/seed.tl --json", 0));
+  assert.deepEqual([headline.kind, headline.impact, passed], ["late-refused", "blocked", true]);
+
+  const explored = JSON.parse(fencelab("explore timelines/stock.tl --json", 1));
+  assert.deepEqual([explored.answer, explored.needsLongPause], ["broken", true]);
+  assert.match(explored.broken[0].text, /A pause/);
+  for (const field of ["worst", "harm", "possible"]) assert.ok(field in explored, field);
+
+  assert.equal(JSON.parse(fencelab("explore sql/price.sql --json", 1)).answer, "broken");
+});
+
+test("draw writes a picture", () => {
+  fencelab("draw timelines/late.tl -o late.svg --theme dark --width 960 --slider --lang zh", 0);
+  assert.match(readFileSync(join(cwd, "late.svg"), "utf8"), /^<svg/);
+});
+
+test("a new lesson and a copy of ours pass their check", () => {
+  fencelab("new my-lessons --lang en", 0);
+  fencelab("new my-lessons --from 03-token", 0);
+  fencelab("check my-lessons", 0);
+});
+
+test("the manual's lessons build, with a page for each part", () => {
+  fencelab("build lessons", 0);
+  const embeds = ["fenced", "just-renewed", "quiz-1"].map((name) => `embed/01-first/${name}`);
+  for (const page of ["01-first", "self-test", "embed/levels/sync", "embed/levels/sql-last-item", ...embeds]) {
+    assert.ok(existsSync(join(cwd, "lessons/site/en", page, "index.html")), page);
+  }
+});
+
+test("grade scores a class", () => {
+  fencelab("grade sql-price homework/submissions --roster homework/class.csv --answer price.sql -o grades.csv", 1);
+  const table = readFileSync(join(cwd, "grades.csv"), "utf8");
+  assert.match(table, /,2026001,Ana Ruiz,1,/);
+  assert.match(table, /,2026002,Bo Chen,0,/);
+});

@@ -1,0 +1,2 @@
+const { run } = require("fencelab");
+console.log(run("").outcome.kind); // no-writes

@@ -1,0 +1,9 @@
+lock L  lease 10s
+store S  accepts token > seen
+
+0s   A acquire
+2s   A renew
+3s   A pause 15s
+4s   A write "price 90"
+13s  B acquire
+14s  B write "price 95"

@@ -1,0 +1,1 @@
+fencelabQuiz.startCodeBlocks();

@@ -1,0 +1,18 @@
+//! From the crate's front page.
+
+use core::time::Duration;
+use fencelab::{LockService, Policy, Store};
+
+pub fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let mut locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
+    let mut prices = Store::new(Policy::Greater);
+
+    let a = locks.acquire("product 7", "A")?;
+    locks.advance(Duration::from_secs(30))?; // A is paused, and its lease expires
+    let b = locks.acquire("product 7", "B")?;
+
+    prices.write("product 7", 95, b.token)?;
+    assert!(prices.write("product 7", 90, a.token).is_err()); // 41 is lower than 42
+    assert_eq!(prices.get("product 7"), Some(&95));
+    Ok(())
+}

@@ -1,0 +1,18 @@
+//! From docs/library.md, "The store rejects a late write".
+
+use fencelab::{LockService, Policy, Store};
+use std::{error::Error, time::Duration};
+
+pub fn main() -> Result<(), Box<dyn Error>> {
+    let mut locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
+    let mut prices = Store::new(Policy::Greater);
+
+    let a = locks.acquire("product 7", "A")?;
+    locks.advance(Duration::from_secs(30))?; // A is paused, and its lease expires
+    let b = locks.acquire("product 7", "B")?;
+
+    prices.write("product 7", 95, b.token)?;
+    assert!(prices.write("product 7", 90, a.token).is_err()); // 41 is lower than 42
+    assert_eq!(prices.get("product 7"), Some(&95));
+    Ok(())
+}

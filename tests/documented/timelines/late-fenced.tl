@@ -1,0 +1,12 @@
+lock L  lease 10s  tokens from 41
+store S  accepts token >= seen
+
+A acquire
+A pause 30s
+lease expires
+B acquire
+B write "new"
+A resumes
+A write "old"  -> rejected
+
+expect S = "new"

@@ -1,0 +1,2 @@
+lock L
+A acquire granted

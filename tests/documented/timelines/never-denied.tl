@@ -1,0 +1,4 @@
+lock L
+worker A, B:
+  acquire  # This waits. Write `try acquire`.
+  if denied: stop

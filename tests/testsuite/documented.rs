@@ -1,0 +1,63 @@
+//! The Rust examples of the released user docs still compile, and their assertions hold (tests/documented/README.md).
+
+#[path = "../documented/rust/example_compare_policies.rs"]
+mod example_compare_policies;
+#[path = "../documented/rust/example_fenced_store.rs"]
+mod example_fenced_store;
+#[path = "../documented/rust/example_run_timeline.rs"]
+mod example_run_timeline;
+#[path = "../documented/rust/front_late_write.rs"]
+mod front_late_write;
+#[path = "../documented/rust/front_program.rs"]
+mod front_program;
+#[path = "../documented/rust/front_raise.rs"]
+mod front_raise;
+#[path = "../documented/rust/front_timeline.rs"]
+mod front_timeline;
+#[path = "../documented/rust/library_equal_tokens.rs"]
+mod library_equal_tokens;
+#[path = "../documented/rust/library_late_write.rs"]
+mod library_late_write;
+#[path = "../documented/rust/library_own_worker.rs"]
+mod library_own_worker;
+#[path = "../documented/rust/library_renewal.rs"]
+mod library_renewal;
+#[path = "../documented/rust/library_restore.rs"]
+mod library_restore;
+#[path = "../documented/rust/library_retried_payment.rs"]
+mod library_retried_payment;
+#[path = "../documented/rust/library_token_order.rs"]
+mod library_token_order;
+#[path = "../documented/rust/readme.rs"]
+mod readme;
+
+use std::error::Error;
+
+#[test]
+fn the_readme_and_the_front_page() -> Result<(), Box<dyn Error>> {
+    front_late_write::main()?;
+    front_program::main()?;
+    front_raise::main()?;
+    front_timeline::main()?;
+    readme::main()?;
+    Ok(())
+}
+
+#[test]
+fn the_manual() -> Result<(), Box<dyn Error>> {
+    library_equal_tokens::main()?;
+    library_late_write::main()?;
+    library_renewal::main()?;
+    library_restore::main()?;
+    library_retried_payment::main()?;
+    library_token_order::main()?;
+    Ok(())
+}
+
+#[test]
+fn the_examples() -> Result<(), Box<dyn Error>> {
+    example_compare_policies::main();
+    example_fenced_store::main()?;
+    example_run_timeline::main();
+    Ok(())
+}
