@@ -106,7 +106,7 @@ test("from the lab to a late write, a mistake and a fix", async ({ page }) => {
 });
 
 test("the replay marks each statement in the coloured script, and shows the rows after it", {
-  tag: ["@journey", "@serve"],
+  tag: "@journey",
 }, async ({ page }) => {
   await page.goto("/en/lab/sql/");
   await check(page, PRICE, "broken");

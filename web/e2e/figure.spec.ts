@@ -29,8 +29,8 @@ async function grip(figure: Locator, part: string): Promise<{ x: number; y: numb
 }
 
 // The thumb on the track, and the thing itself.
-for (const [lang, part, tags] of [["zh", ".fl-thumb", ["@serve"]], ["en", ".fl-knob circle", []]] as const) {
-  test(`${lang}: a write is saved under the pointer, and by the rule`, { tag: ["@journey", ...tags] }, async ({ page }) => {
+for (const [lang, part] of [["zh", ".fl-thumb"], ["en", ".fl-knob circle"]] as const) {
+  test(`${lang}: a write is saved under the pointer, and by the rule`, { tag: "@journey" }, async ({ page }) => {
     const [figure, words] = [await open(page, lang), WORDS[lang]];
     const result = figure.locator("[data-outcome]");
     await expect(result).toHaveText(words.lost);

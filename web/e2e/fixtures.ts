@@ -27,10 +27,6 @@ const LASTING = {
   clock: ["fastForward", "install", "pauseAt", "runFor", "setFixedTime", "setSystemTime"],
 } as const;
 
-// The browser draws only this corner of a page, which saves about a tenth of the tests' time. Layout, mouse and screenshots still have
-// the whole viewport. Touches don't, so a tab with `hasTouch` is drawn whole.
-const DRAWN = { width: 16, height: 16 };
-
 // Between tests, a tab shows this file: it's of the site's origin, and runs nothing.
 const BLANK = "/embed.js";
 
@@ -64,7 +60,6 @@ export class Tab {
     readonly context: BrowserContext,
     readonly page: Page,
     private readonly devtools: CDPSession,
-    hasTouch: boolean,
   ) {
     this.#watch(page, LASTING.page);
     this.#watch(context, LASTING.context);
@@ -74,11 +69,6 @@ export class Tab {
       const added = await addInitScript(script, argument);
       this.#initScripts.push(added);
       return added;
-    };
-    const setViewportSize = page.setViewportSize.bind(page);
-    page.setViewportSize = async (size) => {
-      await setViewportSize(size);
-      if (!hasTouch) await devtools.send("Emulation.setVisibleSize", DRAWN);
     };
     const newPage = context.newPage.bind(context);
     context.newPage = async () => {
@@ -92,12 +82,12 @@ export class Tab {
   }
 
   // Playwright gives the context the options of the running test.
-  static async open(browser: Browser, hasTouch: boolean): Promise<Tab> {
+  static async open(browser: Browser): Promise<Tab> {
     const context = await browser.newContext();
     await context.addInitScript(pausePulse);
     await context.addInitScript(seedRandom);
     const page = await context.newPage();
-    return new Tab(context, page, await context.newCDPSession(page), hasTouch);
+    return new Tab(context, page, await context.newCDPSession(page));
   }
 
   get isReusable(): boolean {
@@ -179,8 +169,8 @@ export const test = base.extend<{ tab: Tab; tabKind: string }, { idleTabs: Map<s
         serviceWorkers,
       }),
     ),
-  tab: async ({ browser, idleTabs, tabKind, viewport, colorScheme, contextOptions, hasTouch, serviceWorkers }, use) => {
-    const tab = idleTabs.get(tabKind) ?? (await Tab.open(browser, hasTouch));
+  tab: async ({ browser, idleTabs, tabKind, viewport, colorScheme, contextOptions, serviceWorkers }, use) => {
+    const tab = idleTabs.get(tabKind) ?? (await Tab.open(browser));
     idleTabs.delete(tabKind);
     const { forcedColors = "none", reducedMotion = "no-preference" } = contextOptions;
     await tab.page.emulateMedia({ media: null, colorScheme, forcedColors, reducedMotion });

@@ -97,7 +97,7 @@ test("what is being typed into a number stays while everything around it is draw
   await expect(field).toHaveValue("12.5");
 });
 
-test("the text and the picture are one thing, and unreadable text keeps the last good picture", { tag: ["@journey", "@serve"] }, async ({ page }) => {
+test("the text and the picture are one thing, and unreadable text keeps the last good picture", { tag: "@journey" }, async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
   const text = await timeline.text.inputValue();
   await paste(timeline.text, text.replace("pause 30s", "pause 5s"));

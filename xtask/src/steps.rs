@@ -21,7 +21,6 @@ pub enum Tier {
 }
 
 const BOTH: &[Tier] = &[Tier::Quick, Tier::All];
-const QUICK: &[Tier] = &[Tier::Quick];
 const ALL: &[Tier] = &[Tier::All];
 const NEITHER: &[Tier] = &[];
 
@@ -59,7 +58,7 @@ const MEASURE: &str = "measure";
 /// The step for somebody who works on the npm package.
 const PACKAGE: &str = "package";
 
-static STEPS: [Step; 20] = [
+static STEPS: [Step; 19] = [
     step("fmt", ALL, "the Rust code is formatted", rust::fmt),
     step("lint", ALL, "newer scripts are formatted, and have no warnings", lint::check),
     step("notices", ALL, "the licences that we hand out are current", notices::check),
@@ -70,8 +69,7 @@ static STEPS: [Step; 20] = [
     step(REAL, ALL, "databases and lock services agree with the model", servers::test),
     step("lessons", BOTH, "everything in the lessons is executed", rust::lessons),
     step("wasm", ALL, "components and bindings in a headless browser", rust::wasm_tests),
-    step("journeys", QUICK, "`serve` shows the course, and the main journeys work", web::journeys),
-    step("serve", ALL, "`serve` shows the course, and three journeys work", web::serve),
+    step("journeys", BOTH, "`serve` shows the course, and the main journeys work", web::journeys),
     step(SITE, ALL, "the optimised site is built", web::build_site),
     step("browser", ALL, "every page in a headless browser", web::pages),
     step(TYPES, ALL, "TypeScript agrees", web::types),
@@ -250,8 +248,8 @@ mod tests {
         assert_eq!(names(Tier::Quick), "native lessons journeys");
         assert_eq!(
             names(Tier::All),
-            "fmt lint notices clippy command doc native real lessons wasm serve site browser types \
-             compat node engines measure"
+            "fmt lint notices clippy command doc native real lessons wasm journeys site browser \
+             types compat node engines measure"
         );
     }
 

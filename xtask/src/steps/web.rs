@@ -15,23 +15,15 @@ use crate::{
     wasm::Profile,
 };
 use std::{
-    path::PathBuf,
+    path::{Path, PathBuf},
     process::Command,
     sync::atomic::{AtomicBool, Ordering},
 };
 
-/// Takes all the main journeys on `cargo xtask serve`.
+/// Starts `cargo xtask serve`, follows its start page to the course, and takes the main journeys there. They run in an
+/// ordinary browser, as on a contributor's machine, while the other steps prefer the headless shell.
 pub fn journeys() -> Outcome {
-    take_journeys("@journey")
-}
-
-/// Takes one journey for each of the site's modules. The step `browser` takes them all on the optimised site.
-pub fn serve() -> Outcome {
-    take_journeys("@serve")
-}
-
-/// Starts `cargo xtask serve`, follows its start page to the course, and runs the tests with this tag there.
-fn take_journeys(tag: &str) -> Outcome {
+    let browser = browser::ordinary()?;
     // Built beforehand, so that no test waits for cargo.
     site::build_bundle(Profile::Dev)?;
     start_page::finish_figure()?;
@@ -48,8 +40,8 @@ fn take_journeys(tag: &str) -> Outcome {
     let server =
         Background::start("serve", &["serve", "--port", "0"], &variables, Priority::Normal)?;
     let address = server.wait_for_address()?;
-    run(playwright_at("serve", &address)?.env("FENCELAB_GATES", &gates))?;
-    run(playwright_at("journeys", &address)?.args(["--grep", tag]))
+    run(playwright_at("serve", &address, &browser)?.env("FENCELAB_GATES", &gates))?;
+    run(&mut playwright_at("journeys", &address, &browser)?)
 }
 
 pub fn build_site() -> Outcome {
@@ -174,16 +166,16 @@ fn last_site() -> Outcome<PathBuf> {
 
 /// Serves the optimised site, and returns the command that runs a project of `playwright.config.ts` on it.
 pub fn playwright(project: &str) -> Outcome<Command> {
-    playwright_at(project, &fencelab_server::start(&last_site()?, 0)?)
+    playwright_at(project, &fencelab_server::start(&last_site()?, 0)?, &browser::path()?)
 }
 
-fn playwright_at(project: &str, address: &str) -> Outcome<Command> {
+fn playwright_at(project: &str, address: &str, browser: &Path) -> Outcome<Command> {
     let mut playwright = npm_program(Tools::Tests, "playwright");
     playwright
         .current_dir(root().join(Tools::Tests.folder()))
         .args(["test", &format!("--project={project}")])
         .env("FENCELAB_URL", address)
-        .env(browser::VARIABLE, browser::path()?);
+        .env(browser::VARIABLE, browser);
     Ok(playwright)
 }
 
