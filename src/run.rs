@@ -74,7 +74,8 @@ impl Headline {
     #[must_use]
     pub fn of(parsed: &Parsed, run: &Run) -> Self {
         let text = (&parsed.timeline, parsed.goals());
-        Self::new(text, &run.events, &run.verdicts, run.outcome, run.cut)
+        let headline = Self::new(text, &run.events, &run.verdicts, run.outcome, run.cut);
+        headline.despite(parsed.misspelling.as_ref())
     }
 }
 

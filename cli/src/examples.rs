@@ -50,6 +50,9 @@ pub fn example(code: Code) -> Option<&'static str> {
         Code::IncompleteExpectation => "expect tokens-regressed\n",
         Code::UnusedLock => "lock L\nstore S  accepts token > seen  keeps L\n",
         Code::OutOfOrder => "lock L\n5s A acquire\n3s B acquire\n",
+        Code::MisspeltName => "lock L\nworker1 acquire\nwroker1 pause 30s\n",
+        Code::LockExpires => "lock L\nA acquire\nlock expires\n",
+        Code::ArrivesAtOnce => "lock L\nstore S\nA acquire\nA raise lost\n",
         Code::TextTooLong | Code::TooManyLines | Code::NameTooLong | Code::TooManyNames => {
             return None;
         }

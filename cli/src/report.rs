@@ -28,8 +28,8 @@ pub fn diagnostics(document: &Document, file: &Path, lang: Lang) -> String {
     visible(&out)
 }
 
-/// The warnings of a readable text, if they can change what its verdict means: a program's, such as a goal about a row that
-/// nobody writes; a mistyped name, which is one more client; or a pitfall, such as a missing `from read`.
+/// The warnings of a readable text, if they can change what its verdict means: a program's; a mistyped name, which is one
+/// more client; or a pitfall, such as a missing `from read`.
 pub fn warnings(document: &Document, file: &Path, lang: Lang) -> String {
     let matters = |it: &Diagnostic| it.is_pitfall() || it.code() == Code::NameTaken.as_text();
     if document.is_program || document.diagnostics.iter().any(matters) {

@@ -3,7 +3,7 @@
 use super::{fault_kind::FaultKind, options::Options};
 use crate::{
     ids::{Cast, ClientId, LockId},
-    timeline::ast::Property,
+    timeline::{Parsed, ast::Property, grammar::Misspelling},
 };
 
 /// The answer to "Can it still go wrong?"
@@ -17,7 +17,7 @@ pub enum Answer {
     Safe,
     /// Nothing was found before the limit was reached. This proves nothing.
     Stopped,
-    /// Nothing went wrong, but the timeline proves nothing: [`Report::reason`] says why.
+    /// Nothing went wrong, but the text proves nothing: [`Report::reason`] says why.
     NothingToBreak,
 }
 
@@ -71,7 +71,7 @@ pub struct Finding {
     pub text: String,
 }
 
-/// Why a timeline in which nothing goes wrong isn't called safe.
+/// Why a text in which nothing goes wrong isn't called safe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
@@ -87,6 +87,36 @@ pub enum Reason {
     Starved,
     /// A store forgets its fence and accepts an older token. The text doesn't show what comes of that.
     FenceLost,
+    /// A goal is about a row that nobody writes.
+    UnwrittenGoal,
+    /// A name looks like a misspelling of another, and counts as a second client, row or task.
+    MisspeltName,
+}
+
+/// A slip in a text, which could be why nothing goes wrong.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) enum Slip {
+    Name(Misspelling),
+    /// A goal about a row that nobody writes, as the text has it.
+    Goal(String),
+}
+
+impl Slip {
+    /// The first slip of a timeline, or of a program's statements.
+    pub(super) fn of(parsed: &Parsed) -> Option<Self> {
+        if let Some(misspelling) = &parsed.misspelling {
+            return Some(Self::Name(misspelling.clone()));
+        }
+        let goal = parsed.unwritten_goals().next()?;
+        Some(Self::Goal(goal.span.of(parsed.text()).to_owned()))
+    }
+
+    pub(super) fn reason(&self) -> Reason {
+        match self {
+            Self::Name(_) => Reason::MisspeltName,
+            Self::Goal(_) => Reason::UnwrittenGoal,
+        }
+    }
 }
 
 /// A line after which a timeline's client does nothing. In another order, it gets another answer there.
@@ -140,7 +170,7 @@ pub enum Bound {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Report {
-    /// The answer. For a program, it's never [`Answer::NothingToBreak`].
+    /// The answer.
     pub answer: Answer,
     /// Why the answer is [`Answer::NothingToBreak`].
     pub reason: Option<Reason>,
@@ -186,6 +216,8 @@ pub struct Report {
     pub has_expects: bool,
     /// The names behind the ids here, and in a [`super::Fix`] of the same text.
     pub cast: Cast,
+    /// The slip that [`Self::reason`] is about.
+    pub(crate) slip: Option<Slip>,
     /// The denial that a client ignores in the first example.
     pub(crate) ignored_denial: Option<IgnoredDenial>,
     /// If some order has one.

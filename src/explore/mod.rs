@@ -47,8 +47,8 @@ mod timed_coverage;
 mod timers;
 mod transition;
 
-pub(crate) use answer::ForeignRelease;
 pub use answer::{Answer, Bound, Finding, Near, OpenLine, Problem, Reason, Report};
+pub(crate) use answer::{ForeignRelease, Slip};
 pub use as_program::program_of;
 pub use explored::{Example, Explored, Unsupported, What, explore};
 pub use fault_kind::FaultKind;

@@ -1,7 +1,7 @@
 //! Explores a text, and decides what the answer is.
 
 use super::{
-    answer::{Answer, Bound, Finding, ForeignRelease, OpenLine, Problem, Reason, Report},
+    answer::{Answer, Bound, Finding, ForeignRelease, OpenLine, Problem, Reason, Report, Slip},
     as_program::as_program,
     example::with_goal,
     fault_kind::FaultKind,
@@ -135,14 +135,17 @@ fn answer(
         found.searched.marks & marks::LATE != 0 || !scenario.goals.is_empty() || collides(scenario);
     let complete =
         found.searched.complete && found.undecided & decisive & !first_mark == 0 && !run.cut;
+    let slip = subject.slip.as_ref().map(Slip::reason);
     let (answer, reason) = match () {
         () if all & decisive != 0 => (Answer::Broken, None),
         () if !complete => (Answer::Stopped, None),
-        () if scenario.is_program => (Answer::Safe, None),
+        () if scenario.is_program && slip.is_none() => (Answer::Safe, None),
+        () if scenario.is_program => (Answer::NothingToBreak, slip),
         () if has(Problem::Deadlock) => (Answer::NothingToBreak, Some(Reason::Deadlock)),
         () if has(Problem::Starved) => (Answer::NothingToBreak, Some(Reason::Starved)),
         () if way(marks::OPEN).is_some() => (Answer::NothingToBreak, Some(Reason::Open)),
         () if loses_fence(own, run) => (Answer::NothingToBreak, Some(Reason::FenceLost)),
+        () if slip.is_some() => (Answer::NothingToBreak, slip),
         () if !is_tested => (Answer::NothingToBreak, Some(Reason::NoLateWrite)),
         () => (Answer::Safe, None),
     };
@@ -179,6 +182,7 @@ fn answer(
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
+        slip: subject.slip.clone().filter(|_| reason == slip),
         ignored_denial: first.ignored_denial,
         foreign_release: foreign_release(run, found.searched.marks),
         stuck_after_crash: if shows_failure { Vec::new() } else { stuck_after_crash(&world) },

@@ -1,6 +1,7 @@
 //! A text as the explorer needs it: its scenario, and its own run.
 
 use super::{
+    answer::Slip,
     fault_kind::FaultKind,
     model::{Rules, World},
     options::Explorer,
@@ -21,6 +22,7 @@ pub(super) struct Subject {
     pub(super) run: Run,
     /// The text in plain spelling, for the steps that work on its words.
     pub(super) text: String,
+    pub(super) slip: Option<Slip>,
 }
 
 impl Subject {
@@ -32,7 +34,8 @@ impl Subject {
             let text = parsed.plain_text();
             let own = if text == parsed.text() { parsed.clone() } else { parse(&text) };
             let run = run(&own.timeline);
-            return Some(Self { scenario: of_timeline(&own, &run), own, run, text });
+            let slip = Slip::of(&own);
+            return Some(Self { scenario: of_timeline(&own, &run), own, run, text, slip });
         }
         let parsed = program::parse(parsed.text());
         let own = parse(&parsed.program()?.in_turn());
@@ -41,6 +44,7 @@ impl Subject {
             run: run(&own.timeline),
             own,
             text: parsed.scene().plain_text(),
+            slip: Slip::of(parsed.program()?.statements()),
         })
     }
 

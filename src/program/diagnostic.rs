@@ -99,7 +99,7 @@ impl Diagnostic {
     pub fn is_pitfall(&self) -> bool {
         use Mistake::{
             BlindWrite, DragChangesNothing, FailoverLosesNothing, NoVersionSent, ReadNotUsed,
-            RevokeFreesNothing, WatchdogNeverRenews,
+            RevokeFreesNothing, UnwrittenGoal, WatchdogNeverRenews,
         };
         matches!(
             self.what,
@@ -110,9 +110,10 @@ impl Diagnostic {
                     | RevokeFreesNothing
                     | DragChangesNothing
                     | BlindWrite
-                    | WatchdogNeverRenews,
+                    | WatchdogNeverRenews
+                    | UnwrittenGoal,
                 ..
-            }
+            } | What::Shared(Problem::MisspeltName { .. })
         )
     }
 

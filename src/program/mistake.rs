@@ -180,7 +180,7 @@ impl Mistake {
                     en: "move the `stop` or `break` above it into an `if`, or remove the line"),
             ],
             Self::UnwrittenGoal => [
-                say!(lang, zh: "没有worker写这个目标检查的数据", en: "no worker writes to the row that this goal is about"),
+                say!(lang, zh: "没有谁写这个目标检查的数据", en: "nobody writes to the row that this goal is about"),
                 say!(lang,
                     zh: "目标里的存储和行要和write一致，例如always S row X >= 0",
                     en: "name the same store and row as the writes do, as in `always S row X >= 0`"),

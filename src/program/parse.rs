@@ -1,19 +1,18 @@
 //! Reads a whole program: its outline, its scene, its blocks, and then its code.
 
 use super::{
-    block::{Blocks, Kind, Team},
+    block::{Blocks, Team},
     code::{Program, Worker},
     diagnostic::{Diagnostic, Findings},
     flow,
     mistake::Mistake,
     outline::outline,
     pitfalls, punctuation,
-    statement::Simple,
     unroll::{Step, unroll},
 };
 use crate::timeline::{
     self, Completion, Piece, Problem, Severity,
-    ast::{Action, Span, Write},
+    ast::Span,
     diagnostics::repairs_in_program,
     editor::complete_with_parser,
     grammar::{CompletionRecorder, Cursor, Parser, size_error},
@@ -158,7 +157,8 @@ fn compile(
     teams: &[Team],
     findings: &mut Findings,
 ) -> Option<Program> {
-    let (mut workers, mut writes, mut bytes) = (Vec::new(), Vec::new(), scene.len());
+    let mut workers = Vec::new();
+    let mut bytes = scene.len();
     let mut statements = parsed.clone();
     for team in teams {
         let too_long = || Diagnostic::new(Mistake::TooManySteps, team.keyword).into();
@@ -167,9 +167,6 @@ fn compile(
         for step in &steps {
             let line = parsed.whole_line(step.node.at.line).of(parsed.text());
             bytes += line.len() * team.workers.len();
-            if let Kind::Simple(Simple::Do { action: Action::Write(write), .. }) = &step.node.kind {
-                writes.push(write);
-            }
         }
         if let Some(problem) = too_long_to_run(bytes, scene.lines().count()) {
             findings.add(Diagnostic::shared(problem, team.keyword));
@@ -182,7 +179,9 @@ fn compile(
             workers.push(Worker { name: name.to_owned(), code: code.clone(), client, ops });
         }
     }
-    check_goals(parsed, &writes, findings);
+    for warning in pitfalls::unwritten_goals(&statements) {
+        findings.add(warning);
+    }
     (findings.errors == 0).then_some(Program { scene, workers, statements })
 }
 
@@ -192,18 +191,4 @@ fn too_long_to_run(bytes: usize, lines: usize) -> Option<Problem> {
         return Some(Problem::TextTooLong { most: TEXT_BYTES_MAX / 8 });
     }
     (lines > LINES_MAX / 2).then_some(Problem::TooManyLines { most: LINES_MAX / 2 })
-}
-
-/// Warns about goals that nothing could change, such as one with a typo in its row.
-fn check_goals(parsed: &timeline::Parsed, writes: &[&Write], findings: &mut Findings) {
-    for goal in parsed.goals() {
-        let reaches = |write: &&Write| {
-            let behind = parsed.timeline.stores[write.store.index()].forwards.map(|it| it.to);
-            write.row == goal.row && (write.store == goal.store || behind == Some(goal.store))
-        };
-        if !writes.iter().any(reaches) {
-            let at = Word { text: goal.span.of(parsed.text()), span: goal.span, line: goal.line };
-            findings.add(Diagnostic::warning(Mistake::UnwrittenGoal, at));
-        }
-    }
 }

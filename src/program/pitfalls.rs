@@ -36,7 +36,16 @@ pub fn timeline_pitfalls(parsed: &Parsed) -> Vec<Diagnostic> {
         idle_watchdog(parsed),
         pointless_drag(parsed),
     ];
-    of_writes.into_iter().chain(others.into_iter().flatten()).collect()
+    let others = others.into_iter().flatten().chain(unwritten_goals(parsed));
+    of_writes.into_iter().chain(others).collect()
+}
+
+/// The warnings about goals that nothing could change, such as one with a typo in its row.
+pub(super) fn unwritten_goals(parsed: &Parsed) -> impl Iterator<Item = Diagnostic> {
+    parsed.unwritten_goals().map(|goal| {
+        let at = Word { text: goal.span.of(parsed.text()), span: goal.span, line: goal.line };
+        Diagnostic::warning(Mistake::UnwrittenGoal, at)
+    })
 }
 
 /// The first write of a value after a read, in a story without a lock that would lose an update if it used that read.

@@ -7,7 +7,10 @@ use super::{
 use crate::{
     ids::Value,
     sim::{Event, EventId},
-    timeline::ast::{Goal, Timeline},
+    timeline::{
+        ast::{Goal, Timeline},
+        grammar::Misspelling,
+    },
 };
 
 /// What to tell first about a run. Beyond its [`Outcome`], it knows of goals, deadlocks, clients
@@ -41,6 +44,8 @@ pub(crate) enum Detail {
     Starved(Starved),
     /// An operation took effect this many times, which is more than twice.
     Repeated(usize),
+    /// The run has ended well, but perhaps only because of this name.
+    Misspelt(Misspelling),
 }
 
 impl Headline {
@@ -78,6 +83,19 @@ impl Headline {
         Self { outcome, events: blamed, cut, detail, outage }
     }
 
+    /// Withholds a good ending, since a misspelt name tells another story than the author meant.
+    pub(crate) fn despite(self, misspelling: Option<&Misspelling>) -> Self {
+        match (self.impact(), misspelling) {
+            (Impact::Fine | Impact::Blocked, Some(name)) => Self {
+                detail: Detail::Misspelt(name.clone()),
+                events: Vec::new(),
+                outage: None,
+                ..self
+            },
+            _ => self,
+        }
+    }
+
     /// Whether its sentence tells of a lock that was stuck for more than a minute, and then recovered.
     #[must_use]
     pub fn has_outage(&self) -> bool {
@@ -89,6 +107,7 @@ impl Headline {
     pub fn impact(&self) -> Impact {
         match self.detail {
             Detail::Goal(..) => Impact::Harm,
+            Detail::Misspelt(_) => Impact::Nothing,
             Detail::Outcome { .. }
             | Detail::Deadlock(_)
             | Detail::Starved(_)
@@ -96,13 +115,14 @@ impl Headline {
         }
     }
 
-    /// Its kind as a word, as in JSON: `goal-missed`, `deadlock`, `starved`, `cut-short`, or what
+    /// Its kind as a word, as in JSON: `goal-missed`, `deadlock`, `starved`, `cut-short`, `misspelt-name`, or what
     /// [`Outcome::as_text`] says. Later releases may add words.
     #[must_use]
     pub fn as_text(&self) -> &'static str {
         match self.detail {
             Detail::Goal(..) => "goal-missed",
             Detail::Deadlock(_) => "deadlock",
+            Detail::Misspelt(_) => "misspelt-name",
             Detail::Starved(Starved { stuck: None, .. }) => "starved",
             Detail::Outcome { .. } if self.outcome == Outcome::CUT_SHORT => "cut-short",
             Detail::Outcome { .. } | Detail::Starved(_) | Detail::Repeated(_) => {

@@ -10,7 +10,11 @@ use super::{
 use crate::{
     ids::{Cast, Value},
     printable::Printable,
-    timeline::ast::{Comparison, Goal},
+    timeline::{
+        ast::{Comparison, Goal},
+        grammar::Misspelling,
+        words::unquoted,
+    },
     verdict::{Detail, Headline, Outcome, Starved, Stuck, Wait},
 };
 use std::cmp::Ordering::{Equal, Greater, Less};
@@ -27,6 +31,10 @@ pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
         Detail::Deadlock(waits) => deadlock(waits, cast, lang),
         Detail::Starved(it) => starved(it, cast, lang),
         Detail::Repeated(times) => repeated(headline.outcome, *times, cast, lang),
+        Detail::Misspelt(name) => {
+            let why = misspelling(name, lang);
+            say!(lang, zh: "还不能下结论：{why}", en: "No verdict yet: {why}")
+        }
     };
     let cut = outcome(Outcome::CUT_SHORT, cast, lang);
     if headline.cut && text != cut {
@@ -49,7 +57,17 @@ pub fn headline_in_short(headline: &Headline, lang: Lang) -> &'static str {
         Detail::Deadlock(_) => pick!(lang, zh: "死锁", en: "deadlock"),
         Detail::Outcome { .. } | Detail::Starved(_) => outcome_in_short(headline.outcome, lang),
         Detail::Repeated(_) => pick!(lang, zh: "重复生效", en: "repeated"),
+        Detail::Misspelt(_) => pick!(lang, zh: "名字写错", en: "misspelt name"),
     }
+}
+
+/// Which name is in doubt, as the second half of a sentence.
+pub(crate) fn misspelling(name: &Misspelling, lang: Lang) -> String {
+    let typed = Printable(unquoted(&name.typed));
+    let meant = Printable(unquoted(&name.meant));
+    say!(lang,
+        zh: "“{typed}”像是“{meant}”写错了，现在算作另一个名字。",
+        en: "“{typed}” looks like a misspelling of “{meant}”, and counts as another name.")
 }
 
 fn repeated(doubled: Outcome, times: usize, cast: &Cast, lang: Lang) -> String {

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     explore::{
         Answer, Bound, Explorer, FaultKind, Finding, ForeignRelease, OpenLine, Options, Problem,
-        Reason, Report,
+        Reason, Report, Slip,
     },
     printable::Printable,
     run::run,
@@ -143,6 +143,9 @@ fn named_task(report: &Report, lang: Lang) -> Option<String> {
 fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let waiting =
         report.harm.iter().find(|it| matches!(it.problem, Problem::Deadlock | Problem::Starved));
+    if let Some(slip) = &report.slip {
+        return not_proved_for(slip, lang);
+    }
     let plain = || explored(&report.clone().into(), lang);
     match (report.answer, report.broken.first()) {
         (_, Some(Finding { problem: Problem::Property(_), .. })) => {
@@ -186,6 +189,22 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
             ),
             _ => plain(),
         },
+    }
+}
+
+fn not_proved_for(slip: &Slip, lang: Lang) -> String {
+    match slip {
+        Slip::Name(name) => {
+            let why = headline::misspelling(name, lang);
+            say!(lang, zh: "不能证明安全：{why}", en: "Not proved safe: {why}")
+        }
+        Slip::Goal(goal) => {
+            let goal = Printable(goal);
+            say!(lang,
+                zh: "不能证明安全：没有谁写`{goal}`检查的数据，这个目标什么也没检查。目标里的存储和行要和write一致。",
+                en: "Not proved safe: nobody writes to the row that `{goal}` is about, so that goal checks nothing. Name the \
+                     same store and row as the writes do.")
+        }
     }
 }
 

@@ -41,6 +41,7 @@ mod released_verdicts;
 mod remedies;
 mod reschedule;
 mod simulation;
+mod slips;
 mod stories;
 mod suggestions;
 mod tidy;

@@ -74,7 +74,8 @@ fn a_worker_that_reads_and_adds_is_safe_only_until_it_uses_its_read() {
 
 #[test]
 fn an_atomic_sum_that_is_meant_gets_no_warning() {
-    for write in ["if value > 0: write -1", "write -1 min 0", "write +1 row Other"] {
+    let to_another_row = "write +1 row Other\n  write +1 min 0";
+    for write in ["if value > 0: write -1", "write -1 min 0", to_another_row] {
         assert_eq!(pitfalls(&COUNTER.replace("write +1", write)), [], "{write}");
     }
     assert_eq!(pitfalls(&COUNTER.replace("  read\n", "")), []);

@@ -2,12 +2,12 @@
 
 use super::{
     action::Action,
-    claims::{Expect, Expected},
+    claims::{Claim, Expect, Expected},
     fault::{ClientFault, LockFault, StoreFault},
     scene::{ClientSpec, LockSpec, StoreSpec},
 };
 use crate::{
-    ids::{Cast, ClientId, LockId, StoreId},
+    ids::{Cast, ClientId, LockId, RowId, StoreId},
     store::Scope,
     time::Ms,
     timeline::words::{Span, Spanned},
@@ -91,6 +91,33 @@ impl Timeline {
     #[must_use]
     pub fn whole(&self, lock: LockId) -> LockId {
         self.locks.get(lock.index()).and_then(|spec| spec.half_of).unwrap_or(lock)
+    }
+
+    /// Whether some line writes to this row, itself or through a store that forwards.
+    pub(crate) fn writes_to(&self, store: StoreId, row: RowId) -> bool {
+        self.lines.iter().flat_map(Line::written_rows).any(|(target, target_row)| {
+            let behind = self.stores[target.index()].forwards.map(|forward| forward.to);
+            target_row == row && (target == store || behind == Some(store))
+        })
+    }
+}
+
+impl Line {
+    /// Where its own write goes, and those that its expectations imply.
+    fn written_rows(&self) -> impl Iterator<Item = (StoreId, RowId)> {
+        let write = match &self.statement {
+            Statement::Do(_, Action::Write(write)) => Some(write),
+            Statement::Do(_, Action::CheckThenWrite(guarded) | Action::RenewThenWrite(guarded)) => {
+                Some(&guarded.write)
+            }
+            _ => None,
+        };
+        let implied = self.expected.iter().filter_map(|expected| match expected.kind {
+            Claim::Accepted { implied } | Claim::Rejected { implied, .. } => implied,
+            _ => None,
+        });
+        let own = write.map(|write| (write.store, write.row));
+        own.into_iter().chain(implied.map(|store| (store, RowId::default())))
     }
 }
 

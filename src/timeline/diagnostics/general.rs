@@ -289,6 +289,29 @@ pub(super) fn general_message(problem: &Problem, lang: Lang) -> [String; 2] {
             say!(lang, zh: "名字太多", en: "there are too many names"),
             say!(lang, zh: "每种最多{most}个", en: "at most {most} of each kind"),
         ],
+        Problem::MisspeltName { word, name, kind } => {
+            let what = kind_in_words(kind, lang);
+            [
+                say!(lang, zh: "“{word}”像是“{name}”写错了", en: "`{word}` looks like a misspelling of `{name}`"),
+                say!(lang,
+                    zh: "它们算两个{what}。如果确实是两个，把名字改得差别大一些",
+                    en: "they count as two {what}s; if you mean two, give them names that differ more"),
+            ]
+        }
+        Problem::LockExpires => [
+            say!(lang, zh: "锁过期要写成“lease expires”", en: "a lock's expiry is written `lease expires`"),
+            say!(lang,
+                zh: "这一行会等到当前的租约到期。要指明是谁的租约，写lease of A expires",
+                en: "that line waits until the current lease ends; to say whose, write `lease of A expires`"),
+        ],
+        Problem::ArrivesAtOnce { word } => [
+            say!(lang,
+                zh: "这里不能写“{word}”：只有acquire、renew、release、write和retry会丢失、延迟或重复",
+                en: "`{word}` can't be here: only acquire, renew, release, write and retry can be lost, delayed or copied"),
+            say!(lang,
+                zh: "要让别的请求到不了，在它前面加一行，例如A partition from S，之后再写A heal",
+                en: "to keep another request from arriving, put a line such as `A partition from S` before it, and `A heal` after it"),
+        ],
     }
 }
 

@@ -1,23 +1,38 @@
-//! Warns about names that differ only in case, width or Unicode form. Clients, rows and tasks need no declaration, so
-//! `a` for `A` would silently be a second one.
+//! Warns about names that differ only in case, width or Unicode form, or by a slip. Clients, rows and tasks need no
+//! declaration, so `a` for `A`, or `wroker1` for `worker1`, would silently be a second one.
 
 use super::{error::Diagnostic, name_kind::NameKind, problem::Problem};
 use crate::timeline::{
     limits::DIAGNOSTICS_MAX,
-    words::{Word, fold, unquoted},
+    words::{NameParts, Span, Word, fold, unquoted},
 };
 
-/// The names so far, and the warnings about them.
+/// A name that was probably meant to be another. Until it's repaired, a good ending may be due to the mistake.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Misspelling {
+    pub(crate) typed: String,
+    pub(crate) meant: String,
+}
+
+/// The names so far.
 #[derive(Default)]
 pub(super) struct Lookalikes {
     names: Vec<Name>,
-    pub(super) warnings: Vec<Diagnostic>,
 }
 
 struct Name {
     kind: NameKind,
+    /// Its id among the names of its kind.
+    id: u32,
     text: String,
+    /// Where it stands first.
+    line: u32,
+    span: Span,
     letters: Vec<u32>,
+    parts: NameParts,
+    uses: usize,
+    is_declared: bool,
+    acquires: bool,
 }
 
 impl Name {
@@ -28,26 +43,104 @@ impl Name {
             && self.letters.iter().zip(&other.letters).all(|(a, b)| is_same(*a, *b))
             && (self.kind == other.kind || starts_lines(self.kind) && starts_lines(other.kind))
     }
+
+    /// Whether the author may have meant one name for both. Two that each ask for a lock are two clients.
+    fn may_be(&self, other: &Self) -> bool {
+        let is_deliberate = |name: &Self| name.is_declared || name.acquires;
+        self.kind == other.kind && !(is_deliberate(self) && is_deliberate(other))
+    }
+
+    fn warning(&self, problem: Problem) -> Diagnostic {
+        Diagnostic::warning(problem, self.line, self.span)
+    }
+
+    fn in_place_of(&self, meant: &Self) -> Misspelling {
+        Misspelling { typed: self.text.clone(), meant: meant.text.clone() }
+    }
 }
 
 impl Lookalikes {
-    /// Compares a new name with the others. Changing a declaration to an earlier name would be an error, so that
-    /// has no fix.
-    pub(super) fn add(&mut self, kind: NameKind, word: Word, is_declared: bool) {
-        let name = Name { kind, text: word.text.to_owned(), letters: letters(unquoted(word.text)) };
-        if self.warnings.len() < DIAGNOSTICS_MAX
-            && let Some(earlier) = self.names.iter().find(|earlier| earlier.looks_like(&name))
-        {
-            let problem = Problem::NameTaken {
-                name: earlier.text.as_str().into(),
-                kind: earlier.kind.as_text(),
-            };
-            let fix = (earlier.kind == kind && !is_declared).then(|| earlier.text.clone());
-            let warning = Diagnostic::warning(problem, word.line, word.span);
-            self.warnings.push(warning.with_fix_if_any(word.span, fix));
-        }
-        self.names.push(name);
+    /// Adds a new name.
+    pub(super) fn add(&mut self, kind: NameKind, id: u32, word: Word, is_declared: bool) {
+        self.names.push(Name {
+            kind,
+            id,
+            text: word.text.to_owned(),
+            line: word.line,
+            span: word.span,
+            letters: letters(unquoted(word.text)),
+            parts: NameParts::of(unquoted(word.text)),
+            uses: 1,
+            is_declared,
+            acquires: false,
+        });
     }
+
+    /// Counts another use of a name.
+    pub(super) fn count_use(&mut self, kind: NameKind, id: u32) {
+        if let Some(name) = self.find(kind, id) {
+            name.uses += 1;
+        }
+    }
+
+    /// Notes that a client asks for a lock.
+    pub(super) fn note_acquire(&mut self, client: u32) {
+        if let Some(name) = self.find(NameKind::Client, client) {
+            name.acquires = true;
+        }
+    }
+
+    fn find(&mut self, kind: NameKind, id: u32) -> Option<&mut Name> {
+        self.names.iter_mut().find(|name| name.id == id && name.kind == kind)
+    }
+
+    /// Returns the warnings, and the first misspelling among them.
+    pub(super) fn finish(self) -> (Vec<Diagnostic>, Option<Misspelling>) {
+        let mut warnings = Vec::new();
+        let mut misspellings = Vec::new();
+        for (place, name) in self.names.iter().enumerate() {
+            if warnings.len() == DIAGNOSTICS_MAX {
+                break;
+            }
+            let earlier = &self.names[..place];
+            let is_slip = |other: &&Name| other.may_be(name) && other.parts.is_slip_of(&name.parts);
+            if let Some(other) = earlier.iter().find(|other| other.looks_like(name)) {
+                warnings.push(case_warning(name, other));
+                misspellings.extend(other.may_be(name).then(|| name.in_place_of(other)));
+            } else if let Some(other) = earlier.iter().find(is_slip) {
+                let is_later_right = self.weight(name) > self.weight(other);
+                let (typed, meant) = if is_later_right { (other, name) } else { (name, other) };
+                warnings.push(slip_warning(typed, meant));
+                misspellings.push(typed.in_place_of(meant));
+            }
+        }
+        (warnings, misspellings.into_iter().next())
+    }
+
+    /// How much speaks for a spelling: a declaration, and then its uses. Those of `worker2` speak for `worker1`, too.
+    fn weight(&self, name: &Name) -> (bool, usize) {
+        let is_sibling =
+            |other: &&Name| other.kind == name.kind && other.parts.is_sibling_of(&name.parts);
+        let uses: usize = self.names.iter().filter(is_sibling).map(|other| other.uses).sum();
+        (name.is_declared, uses + name.uses)
+    }
+}
+
+/// Changing a declaration to an earlier name would be an error, so that has no fix.
+fn case_warning(name: &Name, earlier: &Name) -> Diagnostic {
+    let problem =
+        Problem::NameTaken { name: earlier.text.as_str().into(), kind: earlier.kind.as_text() };
+    let fix = (earlier.kind == name.kind && !name.is_declared).then(|| earlier.text.clone());
+    name.warning(problem).with_fix_if_any(name.span, fix)
+}
+
+fn slip_warning(typed: &Name, meant: &Name) -> Diagnostic {
+    let problem = Problem::MisspeltName {
+        word: typed.text.as_str().into(),
+        name: meant.text.as_str().into(),
+        kind: typed.kind.as_text(),
+    };
+    typed.warning(problem).with_fix(typed.span, meant.text.clone())
 }
 
 /// The sum of a letter's combining accents is kept from this bit on.

@@ -33,6 +33,7 @@ pub(crate) use cursor::Cursor;
 pub(crate) use error::{ParseError, sort_diagnostics};
 pub(crate) use goal::parse_comparison;
 pub(crate) use header::ALL_SETTINGS;
+pub(crate) use lookalikes::Misspelling;
 pub(crate) use name_kind::NameKind;
 pub(crate) use parser::{Parser, size_error};
 pub(crate) use recorder::{Candidate, CompletionRecorder};

@@ -1,6 +1,9 @@
 //! The result of parsing a text.
 
-use super::error::{Diagnostic, Severity};
+use super::{
+    error::{Diagnostic, Severity},
+    lookalikes::Misspelling,
+};
 use crate::timeline::{
     ast::{Goal, Timeline, figure::Figure},
     words::{Edit, Piece, Span, apply_respellings},
@@ -17,6 +20,7 @@ pub struct Parsed {
     pub pieces: Vec<Piece>,
     pub(super) goals: Vec<Goal>,
     pub(super) figure: Figure,
+    pub(crate) misspelling: Option<Misspelling>,
     /// The lines with an error, in order. A repeated mistake has only one diagnostic.
     pub(crate) unreadable_lines: Vec<u32>,
     pub(super) text: String,
@@ -45,6 +49,11 @@ impl Parsed {
     #[must_use]
     pub fn goals(&self) -> &[Goal] {
         &self.goals
+    }
+
+    /// The goals about a row that no line writes. Nothing could make a run miss them by its order.
+    pub(crate) fn unwritten_goals(&self) -> impl Iterator<Item = &Goal> {
+        self.goals.iter().filter(|goal| !self.timeline.writes_to(goal.store, goal.row))
     }
 
     /// Its title, its question, its notes, and what can be dragged.

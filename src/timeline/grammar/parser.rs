@@ -10,7 +10,7 @@ use super::{
     parsed::Parsed,
     problem::Problem,
     recorder::CompletionRecorder,
-    statement::{is_goal, opening_keyword, parse_statement_line},
+    statement::{is_goal, lock_expiry, opening_keyword, parse_statement_line},
     symbols::SymbolTable,
     warnings::{out_of_order, unused_lock},
 };
@@ -115,6 +115,7 @@ impl<'t> Parser<'t> {
         has_statements: bool,
     ) -> Vec<Cursor<'l>> {
         let mut rest = Vec::new();
+        let mut has_story_begun = false;
         for mut cursor in lines {
             if self.has_too_many_errors() {
                 return Vec::new();
@@ -125,7 +126,10 @@ impl<'t> Parser<'t> {
 
             // Among statements, `Lock` may be a name.
             let is_name = has_statements && opening_keyword(&cursor, &self.names).is_none();
-            if is_name || !is_header_line(&cursor) {
+            // Only above the story does `lock expires` declare a lock with that name.
+            let is_expiry = has_story_begun && lock_expiry(&cursor, &self.names).is_some();
+            if is_name || is_expiry || !is_header_line(&cursor) {
+                has_story_begun |= has_statements && !is_figure_line(&cursor);
                 rest.push(cursor);
             } else if let Err(error) = parse_header(&mut cursor, &mut self.names, &mut self.step) {
                 self.report(error);
@@ -168,7 +172,8 @@ impl<'t> Parser<'t> {
         diagnostics.extend(drag_warnings);
         diagnostics.extend(out_of_order(&self.statements));
         diagnostics.extend(self.names.stores.iter().filter_map(unused_lock));
-        diagnostics.extend(self.names.lookalikes.warnings);
+        let (lookalikes, misspelling) = self.names.lookalikes.finish();
+        diagnostics.extend(lookalikes);
         sort_diagnostics(&mut diagnostics);
         let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);
         let unreadable_lines = errors.map(|error| error.line).collect();
@@ -195,6 +200,7 @@ impl<'t> Parser<'t> {
             pieces,
             goals: self.goals,
             figure,
+            misspelling,
             unreadable_lines,
             text: self.text.to_owned(),
             line_starts: lines.iter().map(|line| line.start).collect(),

@@ -134,4 +134,10 @@ problems! {
     NameTooLong { most: usize } = "name-too-long",
     /// Too many names of one kind.
     TooManyNames { most: usize } = "too-many-names",
+    /// A warning: `word` differs from `name` by a slip, and so is a second client, row or task.
+    MisspeltName { word: Quote, name: Quote, kind: &'static str } = "misspelt-name",
+    /// `lock expires`, in place of `lease expires`.
+    LockExpires = "lock-expires",
+    /// An option such as `lost` or `delay`, for a step that always arrives at once.
+    ArrivesAtOnce { word: Quote } = "arrives-at-once",
 }

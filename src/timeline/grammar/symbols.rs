@@ -237,6 +237,7 @@ impl SymbolTable {
         is_declared: bool,
     ) -> Result<ClientId, ParseError> {
         if let Some((NameKind::Client, id)) = self.kind(name.text) {
+            self.lookalikes.count_use(NameKind::Client, id);
             return Ok(ClientId(id));
         }
         let id = self.declare(name, NameKind::Client, self.clients.len(), is_declared)?;
@@ -268,7 +269,7 @@ impl SymbolTable {
             None => {
                 let id = next_id(count, name)?;
                 self.kinds.insert(unquoted(name.text).to_owned(), (kind, id));
-                self.lookalikes.add(kind, name, is_declared);
+                self.lookalikes.add(kind, id, name, is_declared);
                 Ok(id)
             }
         }
@@ -276,12 +277,18 @@ impl SymbolTable {
 
     /// The row with this name, new or known.
     pub(super) fn row(&mut self, name: Word) -> Result<RowId, ParseError> {
+        self.add_row(name, false)
+    }
+
+    /// The row with this name, where the line may be a store's list of rows.
+    pub(super) fn add_row(&mut self, name: Word, is_declared: bool) -> Result<RowId, ParseError> {
         check_name(name)?;
         if let Some(row) = self.word(WordKind::Row, unquoted(name.text)) {
+            self.lookalikes.count_use(NameKind::Row, row);
             return Ok(RowId(row));
         }
-        next_id(self.cast.rows.len(), name)?;
-        self.lookalikes.add(NameKind::Row, name, false);
+        let id = next_id(self.cast.rows.len(), name)?;
+        self.lookalikes.add(NameKind::Row, id, name, is_declared);
         Ok(RowId(self.add_word(WordKind::Row, unquoted(name.text))))
     }
 
@@ -289,10 +296,11 @@ impl SymbolTable {
     pub(super) fn task(&mut self, name: Word) -> Result<TaskId, ParseError> {
         check_name(name)?;
         if let Some(task) = self.word(WordKind::Task, unquoted(name.text)) {
+            self.lookalikes.count_use(NameKind::Task, task);
             return Ok(TaskId(task));
         }
-        next_id(self.cast.tasks.len(), name)?;
-        self.lookalikes.add(NameKind::Task, name, false);
+        let id = next_id(self.cast.tasks.len(), name)?;
+        self.lookalikes.add(NameKind::Task, id, name, false);
         Ok(TaskId(self.add_word(WordKind::Task, unquoted(name.text))))
     }
 
@@ -369,7 +377,8 @@ impl SymbolTable {
         if self.stores.is_empty() {
             let is_reported = std::mem::replace(&mut self.reported_no_store, true);
             let name = self.free_name(["S", "S1", "store1"]);
-            let line = format!("store {name}  accepts token > seen\n");
+            // A fence would remove the accident that the author wants to show.
+            let line = format!("store {name}  accepts any\n");
             return Err(missing_line(is_reported, here, &line, |line| Problem::NoStore { line }));
         }
 

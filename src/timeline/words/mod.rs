@@ -12,6 +12,7 @@ mod lexer;
 mod line;
 mod names;
 mod plain;
+mod slips;
 mod span;
 mod spelling;
 mod typos;
@@ -36,5 +37,6 @@ pub(crate) use lexer::{arrow_len, comment_text, is_wrong_arrow, lex, quoted_text
 pub(crate) use line::{DragMark, SourceLine, Word, source_lines};
 pub(crate) use names::{as_number, is_label, is_name, is_ordinal, spell_names, unquoted};
 pub(crate) use plain::{apply_respellings, plain_piece};
+pub(crate) use slips::NameParts;
 pub(crate) use spelling::{find_keyword, first_char, fold, is_invisible, spells};
 pub(crate) use typos::closest_match;

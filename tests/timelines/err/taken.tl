@@ -2,4 +2,4 @@
 L acquire
 #! 2..9 no-lock => lock L1  lease 10s  tokens from 1
 S write "x"
-#! 2..7 no-store => store S1  accepts token > seen
+#! 2..7 no-store => store S1  accepts any

@@ -34,10 +34,18 @@ export interface ExploreOptions {
 export type ExploreAnswer = "broken" | "safe" | "stopped" | "nothing-to-break";
 
 /**
- * Why a timeline in which nothing goes wrong isn't called safe: its clients never get in each other's way, it doesn't
- * say what one does after another answer, they can wait for each other, or one never gets the lock.
+ * Why a text in which nothing goes wrong isn't called safe: its clients never get in each other's way, it doesn't
+ * say what one does after another answer, they can wait for each other, one never gets the lock, a store loses its
+ * fence, a goal is about a row that nobody writes, or a name looks misspelt.
  */
-export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | "fence-lost";
+export type ExploreReason =
+  | "no-late-write"
+  | "open"
+  | "deadlock"
+  | "starved"
+  | "fence-lost"
+  | "unwritten-goal"
+  | "misspelt-name";
 
 /** An order in which something goes wrong. */
 export interface Example {

@@ -175,7 +175,10 @@ export type DiagnosticCode =
   | "text-too-long"
   | "too-many-lines"
   | "name-too-long"
-  | "too-many-names";
+  | "too-many-names"
+  | "misspelt-name"
+  | "lock-expires"
+  | "arrives-at-once";
 
 /**
  * What a store compares before it writes.

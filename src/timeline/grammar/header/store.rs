@@ -133,7 +133,7 @@ impl<'t> StoreHeader<'t> {
             || cursor.kind() == Some(PieceKind::Word)
                 && !STORE_SETTINGS.contains(&cursor.peek().text)
         {
-            let row = names.row(cursor.name(NameKind::Row)?)?;
+            let row = names.add_row(cursor.name(NameKind::Row)?, true)?;
             self.first_value(cursor, names, row)?;
             rows.push(row);
         }

@@ -1,7 +1,7 @@
 //! Parses what follows a client's name: an action, a fault, or the end of one.
 
 use super::{
-    options::{ASK_OPTIONS, ActionOptions},
+    options::{ASK_OPTIONS, ActionOptions, refuse_travel},
     write::{parse_guarded_write, parse_raise, parse_read, parse_retry, parse_work, parse_write},
 };
 use crate::{
@@ -31,6 +31,7 @@ type ActionParser =
 /// The keywords that can follow a client, each with its parser.
 const ACTION_PARSERS: [(&str, ActionParser); 17] = [
     ("acquire", |cursor, names, word, client| {
+        names.lookalikes.note_acquire(client.0);
         Ok(Statement::Do(client, parse_lock_request(cursor, names, word, AskKind::Acquire)?))
     }),
     ("renew", |cursor, names, word, client| {
@@ -159,6 +160,7 @@ fn parse_mint(
     keyword: Word,
 ) -> Result<Action, ParseError> {
     let lock = parse_lock_name(cursor, names, keyword)?;
+    refuse_travel(cursor)?;
     if names.locks.get(lock.index()).is_some_and(|spec| spec.nodes > 0) {
         return Err(error_at(Problem::NotOnNodes { word: "mint".into() }, keyword));
     }

@@ -3,7 +3,7 @@
 use super::{
     action::{ACTIONS, action_parser},
     fault::{parse_lock_fault, parse_store_fault},
-    lookahead::{is_goal, is_subject, opening_keyword},
+    lookahead::{is_goal, is_subject, lock_expiry, opening_keyword},
 };
 use crate::{
     time::Ms,
@@ -38,6 +38,10 @@ pub(crate) fn parse_statement_line(
 
     let when = parse_label(cursor)?;
     let first = cursor.peek();
+    if let Some(span) = lock_expiry(cursor, names) {
+        let wrong_words = Diagnostic::new(Problem::LockExpires, first.line, span);
+        return Err(wrong_words.with_fix(span, "lease expires").into());
+    }
     // Header and `expect` lines have no time, so such a line only gets here if it has a label.
     let timeless = opening_keyword(cursor, names).filter(|keyword| *keyword != "lease");
     if timeless.is_some() || names.is_store(cursor.peek_second()) && is_goal(cursor, names) {

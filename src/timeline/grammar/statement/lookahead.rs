@@ -2,8 +2,11 @@
 
 use super::{action::ACTIONS, fault::is_fault};
 use crate::timeline::{
-    grammar::{cursor::Cursor, symbols::SymbolTable},
-    words::{FIRST_WORDS, GOALS, PieceKind, closest_match, find_keyword},
+    grammar::{
+        cursor::Cursor,
+        symbols::{Symbol, SymbolTable},
+    },
+    words::{FIRST_WORDS, GOALS, PieceKind, Span, closest_match, find_keyword, spells},
 };
 
 /// The keyword that a line starts with. `Lock` and `clients` are valid names, too, and stay names before an action.
@@ -18,6 +21,23 @@ pub(crate) fn opening_keyword(cursor: &Cursor, names: &SymbolTable) -> Option<&'
     let is_name =
         || names.lookup(first).is_some() || is_subject(cursor) || opening == "client" && is_typo();
     (opening == first || !is_name()).then_some(opening)
+}
+
+/// The words of `lock expires`, `lock L expires` or `L expires`, if the line has those in place of `lease expires`.
+pub(crate) fn lock_expiry(cursor: &Cursor, names: &SymbolTable) -> Option<Span> {
+    let mut rest = *cursor;
+    let has_keyword = spells(rest.peek().text, "lock");
+    if has_keyword {
+        rest.take();
+    }
+    let has_name = matches!(names.lookup(rest.peek().text), Some(Symbol::Lock(_)));
+    if has_name {
+        rest.take();
+    }
+    let verb = rest.take();
+    let is_expiry = find_keyword(verb.text, &["expires", "expired"]).is_some();
+    let is_last = matches!(rest.kind(), None | Some(PieceKind::Arrow));
+    ((has_keyword || has_name) && is_expiry && is_last).then(|| cursor.peek().span.to(verb.span))
 }
 
 /// Whether an action or a fault follows the next word.

@@ -12,7 +12,7 @@ use crate::{
             problem::Problem,
             symbols::SymbolTable,
         },
-        words::{PieceKind, Spanned, Word, is_claim},
+        words::{PieceKind, Spanned, Word, find_keyword, is_claim},
     },
     token::Token,
 };
@@ -47,8 +47,8 @@ pub(super) const READ_OPTIONS: [&str; 4] = ["row", "under", "fenced", "from"];
 /// The options of a request to the lock service. Only a release has `unchecked`.
 pub(super) const ASK_OPTIONS: [&str; 5] = ["delay", "lost", "reply", "copy", "unchecked"];
 
-/// The options of `retry`.
-pub(super) const RETRY_OPTIONS: [&str; 4] = ["delay", "lost", "reply", "copy"];
+/// The options that say how a request travels. `retry` has no others.
+pub(super) const TRAVEL_OPTIONS: [&str; 4] = ["delay", "lost", "reply", "copy"];
 
 /// The options of `work`, after its length.
 pub(crate) const WORK_OPTIONS: [&str; 5] = ["task", "under", "renewing", "while", "then"];
@@ -120,6 +120,7 @@ impl<'t> ActionOptions<'t> {
         {
             let keyword = cursor.peek_keyword(known);
             if !known.contains(&keyword.text) {
+                refuse_travel(cursor)?;
                 return Err(cursor.unknown_setting(known));
             }
 
@@ -201,6 +202,15 @@ impl<'t> ActionOptions<'t> {
         }
         Ok(ReplyFault::Delayed(cursor.draggable_time("2s")?))
     }
+}
+
+/// Fails if an option such as `lost` follows a step that always arrives at once.
+pub(super) fn refuse_travel(cursor: &Cursor) -> Result<(), ParseError> {
+    let word = cursor.peek();
+    if find_keyword(word.text, &TRAVEL_OPTIONS).is_some() {
+        return Err(error_at(Problem::ArrivesAtOnce { word: word.text.into() }, word));
+    }
+    Ok(())
 }
 
 /// `every 10s`

@@ -1,7 +1,7 @@
 //! Parses writes, reads, retries, raises and jobs, with their options.
 
 use super::options::{
-    ActionOptions, RAISE_OPTIONS, READ_OPTIONS, RETRY_OPTIONS, WORK_OPTIONS, WRITE_OPTIONS,
+    ActionOptions, RAISE_OPTIONS, READ_OPTIONS, TRAVEL_OPTIONS, WORK_OPTIONS, WRITE_OPTIONS,
 };
 use crate::{
     ids::{LockId, Value},
@@ -117,7 +117,7 @@ pub(super) fn parse_retry(
     names: &mut SymbolTable,
 ) -> Result<Action, ParseError> {
     let mut options = ActionOptions::default();
-    options.parse(cursor, names, &RETRY_OPTIONS)?;
+    options.parse(cursor, names, &TRAVEL_OPTIONS)?;
     Ok(Action::Retry(options.travel()))
 }
 
@@ -153,7 +153,8 @@ fn parse_store_and_options<'t>(
     let next = cursor.peek().text;
     let is_option = names.is_keyword(next, known)
         || names.is_keyword(next, &CLAIMS)
-        || names.is_keyword(next, &UNSUPPORTED) && !names.is_store(next);
+        || names.is_keyword(next, &UNSUPPORTED) && !names.is_store(next)
+        || names.is_keyword(next, &TRAVEL_OPTIONS) && !names.is_store(next);
     if cursor.at_name(names) && !is_option {
         options.store = Some(cursor.take());
     }

@@ -27,8 +27,12 @@ pub fn executed(place: &str, text: &str, report: &mut Report) -> usize {
 /// Parses a text that mustn't have errors or warnings. A lesson may show a pitfall on purpose.
 pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {
     let document = Document::parse(text);
-    for diagnostic in document.diagnostics.iter().filter(|found| !found.is_pitfall()) {
-        report.problem(place, Words::of(|lang| diagnostic.message(lang)));
+    for diagnostic in &document.diagnostics {
+        // A timeline is one order, which may leave a goal's row alone. A program stands for all orders.
+        let has_idle_goal = document.is_program && diagnostic.code() == "unwritten-goal";
+        if has_idle_goal || !diagnostic.is_pitfall() {
+            report.problem(place, Words::of(|lang| diagnostic.message(lang)));
+        }
     }
     document.is_readable().then_some(document)
 }

@@ -1,0 +1,91 @@
+//! Decides whether one name is another with a slip of the finger in it. Names that count, such as `worker1` and
+//! `worker2`, or `pod-a` and `pod-b`, are no slips.
+
+use super::spelling::{is_invisible, to_half_width};
+
+/// From this character on, a sign is a syllable or a word, so one more or less makes another name.
+const FIRST_IDEOGRAPH: char = '\u{2e80}';
+
+/// A name as its words and numbers, in lowercase: `workerA-12` is `worker`, `a` and `12`.
+#[derive(PartialEq, Eq)]
+pub(crate) struct NameParts(Vec<Vec<char>>);
+
+impl NameParts {
+    pub(crate) fn of(name: &str) -> Self {
+        let mut parts: Vec<Vec<char>> = Vec::new();
+        let mut previous = ' ';
+        for sign in name.chars().filter(|sign| !is_invisible(*sign)).map(to_half_width) {
+            if !is_separator(sign) {
+                match parts.last_mut().filter(|_| !begins_part(previous, sign)) {
+                    Some(part) => part.push(sign.to_ascii_lowercase()),
+                    None => parts.push(vec![sign.to_ascii_lowercase()]),
+                }
+            }
+            previous = sign;
+        }
+        Self(parts)
+    }
+
+    /// Whether the names differ only in their separators, or by a slip in one word.
+    pub(crate) fn is_slip_of(&self, other: &Self) -> bool {
+        if self.0.len() != other.0.len() {
+            return false;
+        }
+        let mut different = self.0.iter().zip(&other.0).filter(|(own, theirs)| own != theirs);
+        match (different.next(), different.next()) {
+            (None, _) => true,
+            (Some((own, theirs)), None) => is_slip(own, theirs),
+            (Some(_), Some(_)) => false,
+        }
+    }
+
+    /// Whether the names have the same words, whatever their numbers and single letters: `worker1` and `worker2`.
+    pub(crate) fn is_sibling_of(&self, other: &Self) -> bool {
+        self.words().eq(other.words())
+    }
+
+    fn words(&self) -> impl Iterator<Item = &Vec<char>> {
+        self.0.iter().filter(|part| part.len() > 1 && !is_number(part))
+    }
+}
+
+fn is_separator(sign: char) -> bool {
+    matches!(sign, ' ' | '-' | '_')
+}
+
+fn begins_part(previous: char, sign: char) -> bool {
+    is_separator(previous)
+        || previous.is_ascii_digit() != sign.is_ascii_digit()
+        || sign.is_ascii_uppercase() && !previous.is_ascii_uppercase()
+}
+
+fn is_number(part: &[char]) -> bool {
+    part.first().is_some_and(char::is_ascii_digit)
+}
+
+/// Whether two letters are swapped, or one is added or changed. Short words have too many such neighbours.
+fn is_slip(one: &[char], other: &[char]) -> bool {
+    if is_number(one) || is_number(other) {
+        return false;
+    }
+    let start = one.iter().zip(other).take_while(|(a, b)| a == b).count();
+    let backward = one[start..].iter().rev().zip(other[start..].iter().rev());
+    let end = backward.take_while(|(a, b)| a == b).count();
+    let length = one.len().max(other.len());
+
+    match (&one[start..one.len() - end], &other[start..other.len() - end]) {
+        ([a, b], [c, d]) => a == d && b == c && length >= 3,
+        ([added], []) | ([], [added]) => *added < FIRST_IDEOGRAPH && length >= 4,
+        ([a], [b]) => {
+            let is_counting = end == 0 && is_counting_letter(*a) && is_counting_letter(*b);
+            // Another first letter mostly makes another word: `reader` and `leader`.
+            *a.max(b) < FIRST_IDEOGRAPH && length >= 4 && start > 0 && !is_counting
+        }
+        _ => false,
+    }
+}
+
+/// The letters that number things, as in `nodea` and `nodeb`.
+fn is_counting_letter(letter: char) -> bool {
+    matches!(letter, 'a'..='f' | 'x'..='z')
+}
