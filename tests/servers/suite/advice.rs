@@ -17,26 +17,34 @@ const KETTLE: RowId = RowId(7);
 const TOASTER: RowId = RowId(8);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Database {
+pub enum Database {
     Postgresql,
     Mysql,
     Mariadb,
 }
 
 impl Database {
-    /// Connections to a new schema, which has the recipes' tables and a row for each product.
-    fn clients<const N: usize>(self, schema: &str) -> [Client; N] {
-        let (dialect, server, enter) = match self {
-            Self::Postgresql => (&postgresql::SQL, &POSTGRESQL, "SET search_path ="),
-            Self::Mysql => (&mysql::SQL, &MYSQL, "USE"),
-            Self::Mariadb => (&mariadb::SQL, &MARIADB, "USE"),
+    fn client(self) -> Client {
+        let (dialect, server) = match self {
+            Self::Postgresql => (&postgresql::SQL, &POSTGRESQL),
+            Self::Mysql => (&mysql::SQL, &MYSQL),
+            Self::Mariadb => (&mariadb::SQL, &MARIADB),
         };
-        let mut clients = [(); N].map(|()| Client::connect(dialect, &server.port()));
+        Client::connect(dialect, &server.port())
+    }
 
-        execute(&mut clients[0], &format!("CREATE SCHEMA advice_{schema};"));
-        for client in &mut clients {
-            execute(client, &format!("{enter} advice_{schema};"));
-        }
+    /// One more connection to a schema that [`Self::clients`] has created.
+    pub fn connect(self, schema: &str) -> Client {
+        let enter = if self == Self::Postgresql { "SET search_path =" } else { "USE" };
+        let mut client = self.client();
+        execute(&mut client, &format!("{enter} advice_{schema};"));
+        client
+    }
+
+    /// Connections to a new schema, which has the recipes' tables and a row for each product.
+    pub fn clients<const N: usize>(self, schema: &str) -> [Client; N] {
+        execute(&mut self.client(), &format!("CREATE SCHEMA advice_{schema};"));
+        let mut clients = [(); N].map(|()| self.connect(schema));
 
         assert_eq!(clients[0].run("schema", &[]), "");
         clients[0].create(KETTLE);
@@ -45,7 +53,7 @@ impl Database {
     }
 
     /// Creates a table with these columns and a generated `id`.
-    fn numbered_table(self, name: &str, columns: &str, first_id: u32) -> String {
+    pub fn numbered_table(self, name: &str, columns: &str, first_id: u32) -> String {
         match self {
             Self::Postgresql => format!(
                 "CREATE TABLE {name} (id bigserial PRIMARY KEY, {columns});
@@ -61,7 +69,7 @@ impl Database {
 
 /// Runs statements that have to succeed without an answer.
 #[track_caller]
-fn execute(client: &mut Client, statements: &str) {
+pub fn execute(client: &mut Client, statements: &str) {
     assert_eq!(client.ask(statements), "", "{statements}");
 }
 
@@ -371,6 +379,7 @@ macro_rules! test_on_each_database {
         }
     )*};
 }
+pub(crate) use test_on_each_database;
 
 test_on_each_database!(
     each_lock_raises_its_own_rows,

@@ -8,6 +8,7 @@ mod advice;
 mod conditions;
 mod etcd;
 mod etcd_postgresql;
+mod fix_cards;
 mod innodb;
 mod mariadb;
 mod model;

@@ -6,6 +6,7 @@ use std::{
     path::{Path, PathBuf},
     process::Command,
 };
+use toml::{Table, Value};
 
 fn lessons() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons")
@@ -46,6 +47,31 @@ pub fn block(lesson: &str, language: &str, word: &str) -> String {
     });
     assert_eq!(zh, en);
     en
+}
+
+/// The code of a wrong claim, without and with its fix.
+pub struct Listings {
+    pub wrong: String,
+    pub fixed: String,
+}
+
+/// The listings of the claim with this id, in one language.
+pub fn listings(question: &str, lang: &str) -> Listings {
+    let mut files = all("").into_iter().filter_map(|page| {
+        let folder = page.strip_suffix("en.md")?;
+        Some(text(&format!("{folder}lesson.toml")))
+    });
+    let lesson = files.find(|file| file.contains(&format!("id = \"{question}\"")));
+    let lesson: Table = lesson.expect(question).parse().expect(question);
+
+    let quizzes = lesson["quiz"].as_array().expect(question);
+    let mut items = quizzes.iter().filter_map(|quiz| quiz["items"].as_array()).flatten();
+    let claim = items.find(|item| item["id"].as_str() == Some(question)).expect(question);
+    let code = |table: &Value| {
+        let words = table.get("code").map(|code| code.get(lang).unwrap_or(code));
+        words.and_then(Value::as_str).unwrap_or_default().to_owned()
+    };
+    Listings { wrong: code(claim), fixed: code(&claim["fix"]) }
 }
 
 /// The command that pages show below a recipe.

@@ -1,6 +1,6 @@
 //! Runs the SQL that stands in the lessons' prose and cards, and checks what they say about it.
 
-use crate::pages;
+use crate::{fix_cards, pages};
 use fencelab::{ids::RowId, token::Token};
 use fencelab_test_servers::system::{Lock, Store, sql::Client};
 
@@ -36,6 +36,7 @@ pub fn blocks_do_what_their_pages_say(mut client: Client) {
 
 fn check(client: &mut Client, file: &str, block: &str) {
     match file.rsplit('/').nth(1).expect("it's in a lesson") {
+        _ if fix_cards::runs(file, block) => {}
         "04-checking" if block.contains("UPDATE account") => pays_once(client, block),
         "04-checking" => with_product(client, |client| assert_eq!(client.ask(block), "40")),
         "06-limits" => with_product(client, |client| raises_the_watermark(client, block)),

@@ -152,3 +152,38 @@ fn the_self_tests_script_for_a_cached_fee_rejects_an_older_number() {
     }
     assert_eq!(run(&server, "redis-cli MGET turn fee"), "42\n8");
 }
+
+#[test]
+fn a_counter_that_has_had_an_expiry_goes_on_above_its_fence() {
+    let server = Server::start(&DEFAULTS);
+    let listings = pages::listings("counter-with-expiry", "en");
+    let draw = |script: &str| {
+        let file = data(&server.port()).join("token.lua");
+        fs::write(&file, script).expect("it can be written");
+        run(&server, &format!("redis-cli --eval '{}' 'token:{{report}}'", file.display()))
+    };
+    let time_to_live = || run(&server, "redis-cli TTL 'token:{report}'");
+
+    let repair = block("systems/redis", "sh", "PERSIST");
+    let on_card = repair.replace("redis-cli -c", "--  ").replace("'token:{report}'", "key");
+    assert!(listings.fixed.contains(&on_card.replace("$((", "<").replace("))", ">")), "{on_card}");
+    let repair = format!("fence=42\n{repair}");
+
+    // The counter still exists, and a paused holder has 43.
+    run(&server, "redis-cli SET 'token:{report}' 42");
+    assert_eq!([draw(&listings.wrong), draw(&listings.fixed)], ["43", "44"]);
+    assert_ne!(time_to_live(), "-1", "the new script leaves the expiry");
+    run(&server, &repair);
+    assert_eq!([draw(&listings.fixed), time_to_live()], ["1087", "-1"]);
+
+    // The counter has expired, and the first repair crashes before its last command.
+    run(&server, "redis-cli EXPIRE 'token:{report}' 0");
+    let (unfinished, _) = repair.rsplit_once('\n').expect("it has several commands");
+    run(&server, unfinished);
+    assert_eq!(draw(&listings.fixed), "1", "the row would reject the next 42 holders");
+    run(&server, &repair);
+    assert_eq!([draw(&listings.fixed), time_to_live()], ["1044", "-1"]);
+
+    run(&server, &repair);
+    assert_eq!(draw(&listings.fixed), "2087", "a repeated repair only skips more");
+}

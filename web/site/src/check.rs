@@ -5,6 +5,7 @@ mod cases;
 mod claims;
 mod comments;
 mod connections;
+mod copied;
 mod denied;
 mod embeds;
 mod exercises;
@@ -106,6 +107,7 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     words::check(book, report);
     sentences::check(book, report);
     if book.author == Author::Project {
+        copied::check(book, report);
         denied::check(book, report);
         guessing::check(book, folder, report);
         exercises::check(book, report);

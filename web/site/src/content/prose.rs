@@ -22,7 +22,7 @@ pub use quizzes::QuizSource;
 use crate::{content::facts, problem::Problem};
 use fencelab::wording::Lang;
 use pulldown_cmark::{CowStr, Event, HeadingLevel, Options, Tag, TagEnd};
-use std::{collections::BTreeMap, path::PathBuf};
+use std::{collections::BTreeMap, ops::Range, path::PathBuf};
 
 const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_STRIKETHROUGH)
@@ -207,6 +207,13 @@ impl Prose {
         let lines = directive.line..next.map_or(usize::MAX, |next| next.line);
         let sections = self.headings.iter().filter(|heading| heading.level == HeadingLevel::H2);
         sections.filter(move |heading| lines.contains(&heading.line))
+    }
+
+    /// The lines of a heading's section, with its subsections.
+    pub fn lines_of(&self, heading: &Heading) -> Range<usize> {
+        let mut headings = self.headings.iter();
+        let next = headings.find(|other| other.line > heading.line && other.level <= heading.level);
+        heading.line..next.map_or(usize::MAX, |next| next.line)
     }
 
     /// Whether this line is in a covered section.

@@ -7,6 +7,9 @@ use fencelab_sql_lexer::{Kind, Lexer};
 /// What a statement within other code begins with.
 const VERBS: [&str; 6] = ["SELECT ", "INSERT ", "UPDATE ", "DELETE ", "CREATE ", "ALTER "];
 
+/// The words in a condition that name no column.
+const CONDITION_WORDS: [&str; 8] = ["WHERE", "AND", "OR", "NOT", "IS", "NULL", "FOR", "UPDATE"];
+
 /// A line of a statement that stands within other code.
 struct SqlLine<'a> {
     whole: &'a str,
@@ -105,6 +108,39 @@ pub fn first_not_shown(shown: &[String], with: &Exercise, without: &str) -> Opti
             |own: &Vec<String>| ["INSERT", "UPDATE", "DELETE"].contains(&own[0].as_str());
         comparable(text).iter().any(|own| is_write(own) && !known.contains(own))
     })
+}
+
+/// Those of these statements that the script doesn't have.
+pub fn added_to<'a>(
+    script: &str,
+    shown: &'a [String],
+) -> impl Iterator<Item = &'a String> + use<'a> {
+    let known = comparable(script);
+    shown.iter().filter(move |text| comparable(text).iter().any(|own| !known.contains(own)))
+}
+
+/// Whether two statements have the same verb and the same `WHERE`, apart from their names and values.
+pub fn has_same_condition(one: &str, other: &str) -> bool {
+    let outlines = |sql| Vec::from_iter(comparable(sql).iter().map(|tokens| outline(tokens)));
+    outlines(one) == outlines(other)
+}
+
+/// A statement's verb and its tokens from `WHERE` on, with all columns alike and all values alike.
+fn outline(tokens: &[String]) -> Vec<String> {
+    let mut outline = vec![tokens[0].clone()];
+    for token in tokens.iter().skip_while(|token| *token != "WHERE") {
+        let is_value = token.starts_with(|first: char| first == '\'' || first.is_ascii_digit());
+        let is_word = token.starts_with(char::is_alphabetic);
+        let plain = if is_value {
+            ":"
+        } else if is_word && !CONDITION_WORDS.contains(&token.as_str()) {
+            "column"
+        } else {
+            token
+        };
+        outline.push(plain.to_owned());
+    }
+    outline
 }
 
 /// The tokens of each statement, with words in capitals and all placeholders alike. Empty if it isn't SQL.

@@ -26,9 +26,7 @@ pub fn of_page(lesson: &Lesson, book: &Book, lang: Lang) -> usize {
 }
 
 pub fn of_section(heading: &Heading, lesson: &Lesson, book: &Book, lang: Lang) -> usize {
-    let mut headings = lesson.prose(lang).headings.iter();
-    let next = headings.find(|other| other.line > heading.line && other.level <= heading.level);
-    let lines = heading.line..next.map_or(usize::MAX, |next| next.line);
+    let lines = lesson.prose(lang).lines_of(heading);
     seconds(lesson, |line| lines.contains(&line), book, lang)
 }
 

@@ -10,7 +10,8 @@ use std::{
 const HEAD: &str = "title = 't'\ndescription = 'd'\n\
     timelines = { renewed = 'renewed.tl', fenced = 'fenced.tl', lucky = 'lucky.tl' }\n[[quiz]]\nid = 'check'\n";
 const PROOF: &str = "proof = \"fenced.tl\"";
-const SAVE: &str = "save(price, lock.token)  # fenced";
+const SAVE: &str =
+    "# number: higher for each holder\n    # 0 rows: stop.\n    save(price, lock.number)  # fenced";
 
 const LEADER: &str = "lock L\nstore S accepts any\n\
     worker A:\n  acquire\n  write \"90\" operation 1\n  write \"85\" operation 2\n\
@@ -119,9 +120,9 @@ fn a_timeline_a_program_or_a_script_proves_a_fix() {
 
 #[test]
 fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
-    let breaks = "lesson.toml:44 (just-renewed/fix/proof): with the fix, an order still breaks";
-    let needless = "lesson.toml:45 (just-renewed/fix/without): fenced";
-    let stops = "lesson.toml:44 (just-renewed/fix/proof): this fix also stops work that should be done: even when the workers take turns,";
+    let breaks = "lesson.toml:46 (just-renewed/fix/proof): with the fix, an order still breaks";
+    let needless = "lesson.toml:47 (just-renewed/fix/without): fenced";
+    let stops = "lesson.toml:46 (just-renewed/fix/proof): this fix also stops work that should be done: even when the workers take turns,";
     for (with, without, error) in [
         ("renewed.tl", "renewed.tl", breaks.to_owned()),
         ("lucky.tl", "renewed.tl", breaks.to_owned()),
@@ -192,7 +193,8 @@ fn fix_on_page(folder: &Path) -> (Value, Value) {
 fn the_page_gets_the_changed_lines_both_pictures_and_no_dead_link() {
     let (fix, figures) =
         fix_on_page(&lessons("fix-page", &[("limit =", "link = 'field/'\nlimit =")]));
-    let patch = " if lock.renew():  # only if still ours\n-    save(price)   # a plain UPDATE\n+    save(price, lock.token)  # fenced\n";
+    let patch = " if lock.renew():  # only if still ours\n-    save(price)   # a plain UPDATE\n\
+        +    # number: higher for each holder\n+    # 0 rows: stop.\n+    save(price, lock.number)  # fenced\n";
     assert_eq!(fix["patch"], patch);
     assert!(fix["link"].is_null());
     assert_eq!(figures["01-first/renewed"]["fails"], true);
