@@ -1,6 +1,6 @@
 // What the browser remembers across pages and releases. The rules for cards are tested in web/site/src/tests/memory.
 import { fileURLToPath } from "node:url";
-import { expect, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import embedStorage from "../../tests/compat/6db2e749/embed-storage.json" with { type: "json" };
 import { test } from "./course";
 import { question } from "./lesson";
@@ -14,7 +14,10 @@ async function store(page: Page, entries: Record<string, string>): Promise<void>
 }
 
 async function answerAskedFirst(page: Page): Promise<void> {
-  const asked = await question(page, ASKED_FIRST, "asked-first");
+  await pickWrongOption(await question(page, ASKED_FIRST, "asked-first"));
+}
+
+async function pickWrongOption(asked: Locator): Promise<void> {
   await asked.locator("input[value=b-is-safe]").check();
   await asked.locator("button[type=submit]").click();
   await expect(asked.locator(".fl-feedback")).toBeVisible();
@@ -69,8 +72,9 @@ test("a lesson's earlier question doesn't finish it today, but an earlier progre
 
 test("a lesson that was finished earlier stays so when its question is answered again", async ({ page }) => {
   await store(page, { "fencelab:1:02-timeline:quiz:asked-first": "b-is-safe\t" });
-  await (await question(page, ASKED_FIRST, "asked-first")).locator("button[name=again]").click();
-  await answerAskedFirst(page);
+  const asked = await question(page, ASKED_FIRST, "asked-first");
+  await asked.locator("button[name=again]").click();
+  await pickWrongOption(asked);
   await expectFinished(page, 1);
 });
 

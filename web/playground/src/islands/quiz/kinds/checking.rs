@@ -122,11 +122,10 @@ fn skip(props: &QuestionProps, state: &UseStateHandle<AnswerState>) -> Callback<
     })
 }
 
+/// "Try again" leaves the stored answer until the next one replaces it, so a finished lesson stays finished.
 fn buttons_after(props: &QuestionProps, state: &UseStateHandle<AnswerState>) -> Html {
-    let retried = props.clone();
     let state = state.setter();
     let retry = single_click(Callback::from(move |()| {
-        retried.quiz.host.forget_answer(retried.question());
         state.set(AnswerState { is_retry: true, ..AnswerState::default() });
     }));
     html! {

@@ -108,9 +108,6 @@ pub trait Host {
         true
     }
 
-    /// The reader tries again.
-    fn forget_answer(&self, _question: &Question<String>) {}
-
     /// Hears of an answer that counts, once that is saved.
     fn report(&self, _question: &Question<String>, _graded: &Graded) -> bool {
         true

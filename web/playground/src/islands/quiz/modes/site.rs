@@ -142,12 +142,6 @@ impl Host for Site {
         !self.keeps_answers() || stored.save(&Area::Browser, &self.data.lesson, &question.id)
     }
 
-    fn forget_answer(&self, question: &Question<String>) {
-        if self.keeps_answers() {
-            StoredAnswer::forget(&Area::Browser, &self.data.lesson, &question.id);
-        }
-    }
-
     fn report(&self, question: &Question<String>, graded: &Graded) -> bool {
         let answer = CheckedAnswer {
             item: question,
