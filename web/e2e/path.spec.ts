@@ -65,7 +65,8 @@ test("the interview covers its answer, outlasts a reload, follows up on what was
     /Where the token has to be checked/,
   ]);
   await expect(page.locator("[data-missed]:visible")).toHaveText([
-    /left this out: “The (equal token|limit): /,
+    /left this out: “The equal token: /,
+    /left this out: “The limit: /,
     /left this out: “The check: /,
   ]);
   await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);

@@ -209,6 +209,8 @@ test("an embed scores first answers only, and has no key", async ({ page, course
   await answerClaims(frame, claims);
   await expect.poll(() => page.evaluate("[scores[9], scores[19]]")).toEqual([0.9, 0.9]);
   await expect(frame.locator(".answer-key")).toHaveCount(0);
+  await frame.getByRole("button", { name: "See your first result" }).click();
+  await expect(frame.locator(".fl-standing")).toContainText("9 of 10 right");
 });
 
 test("a package goes on where the student was, and has its result's pictures", async ({ page, lms }) => {

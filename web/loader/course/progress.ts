@@ -2,7 +2,9 @@
 
 import { all, due, keepAll, PREFIX, type Entry } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
+import { wordsIn } from "./course";
 import { missingMarks } from "./earlier-quiz";
+import { type Change, merge, undoing } from "./merge";
 
 interface Words {
   out: string;
@@ -61,6 +63,7 @@ const SIZE_MAX = 4 * 1024 * 1024;
 
 export function offer(at: HTMLElement, tools: Tools): void {
   const words = WORDS[tools.langOf(at)];
+  const selfTests = wordsIn(at.dataset["selfTests"]);
   const said = document.createElement("p");
   said.setAttribute("role", "status");
   const field = document.createElement("input");
@@ -74,25 +77,23 @@ export function offer(at: HTMLElement, tools: Tools): void {
   });
   const into = tools.button(words.into, () => field.click());
   const undo = tools.button(words.undo, () => {
-    said.textContent = undone() ? words.undone : words.full;
+    said.textContent = undone(selfTests) ? words.undone : words.full;
     undo.hidden = !canUndo();
     into.focus();
   });
   undo.hidden = !canUndo();
 
   const take = (entries: readonly Entry[], inFile: ReadonlyMap<string, unknown>): void => {
-    const count = entries.filter(([key]) => inFile.has(key)).length;
+    const count = newCount(entries, inFile);
     said.textContent = imported(entries) ? words.done(count) : words.full;
     undo.hidden = !canUndo();
   };
   // What is stored here may be newer than the file. Only the reader knows, so ask.
   const ask = (entries: readonly Entry[]): void => {
-    const kept = new Map(all());
     const inFile = new Map(entries);
     const marks = missingMarks((key) => inFile.get(key));
-    const missing = [...entries, ...marks].filter(([key]) => !kept.has(key));
-    const differ = entries.filter(([key, value]) => kept.has(key) && kept.get(key) !== value);
-    if (differ.length === 0) {
+    const { missing, replacing } = merge(new Map(all()), new Map([...entries, ...marks]), selfTests);
+    if (replacing.length === 0) {
       if (missing.length === 0) said.textContent = words.same;
       else take(missing, inFile);
       return;
@@ -103,8 +104,8 @@ export function offer(at: HTMLElement, tools: Tools): void {
         if (entries.length > 0) take(entries, inFile);
         into.focus();
       });
-    const choices = [choice(words.replace, [...missing, ...differ]), choice(words.add, missing), choice(words.cancel, [])];
-    said.replaceChildren(words.ask(differ.length, entries.length), ...choices.flatMap((it) => [" ", it]));
+    const choices = [choice(words.replace, [...missing, ...replacing]), choice(words.add, missing), choice(words.cancel, [])];
+    said.replaceChildren(words.ask(newCount(replacing, inFile), entries.length), ...choices.flatMap((it) => [" ", it]));
   };
   field.addEventListener("change", () => {
     const file = field.files?.[0];
@@ -120,17 +121,22 @@ export function offer(at: HTMLElement, tools: Tools): void {
   sayNext(tools.langOf(at), words, Number(at.dataset["progress"]));
 }
 
+// How many of these entries are in the file, and aren't stored like that.
+function newCount(entries: readonly Entry[], inFile: ReadonlyMap<string, unknown>): number {
+  const kept = new Map(all());
+  return entries.filter(([key, value]) => inFile.has(key) && kept.get(key) !== value).length;
+}
+
 // What the last import changed, with the values from before it, to undo it. It's stored for this
 // tab, because the page has to reload to show the imported progress. If it can't be stored, it's
 // lost on reload.
-type Change = readonly [key: string, before: string | undefined, after: string | undefined];
 const CHANGES = `${PREFIX}import`;
 let changes: readonly Change[] = stored();
 
 function stored(): Change[] {
   try {
-    const kept = JSON.parse(sessionStorage.getItem(CHANGES) ?? "[]") as [string, string | null, string][];
-    return kept.map(([key, before, after]) => [key, before ?? undefined, after]);
+    const kept = JSON.parse(sessionStorage.getItem(CHANGES) ?? "[]") as [string, string | null, string | null][];
+    return kept.map(([key, before, after]) => [key, before ?? undefined, after ?? undefined]);
   } catch {
     return [];
   }
@@ -165,12 +171,11 @@ function showInThisTab(keys: string[]): void {
   }
 }
 
-// Undoes the last import, except for entries that have changed since.
-function undone(): boolean {
-  const kept = new Map(all());
-  const untouched = changes.filter(([key, , after]) => kept.get(key) === after);
-  if (!keepAll(untouched.map(([key, before]) => [key, before]))) return false;
-  showInThisTab(untouched.map(([key]) => key));
+// Undoes the last import, except for what has changed since.
+function undone(selfTests: readonly string[]): boolean {
+  const entries = undoing(changes, new Map(all()), selfTests);
+  if (!keepAll(entries)) return false;
+  showInThisTab(entries.map(([key]) => key));
   remember([]);
   return true;
 }

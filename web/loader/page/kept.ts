@@ -56,8 +56,8 @@ export function all(): [string, string][] {
 interface Card {
   // In milliseconds since 1970.
   due: number;
-  // The id of the wrong option that the reader chose last, or `LESSON:POINT` after an interview answer that left that
-  // point out. Empty if there was neither.
+  // The id of the wrong option that the reader chose last. Up to 841fec2e, it could also be `LESSON:POINT`, after an
+  // interview answer that left that point out. Empty if there was neither.
   option: string;
   // Whether the reader has been right, and not by a guess, since the last wrong answer.
   isKnown: boolean;

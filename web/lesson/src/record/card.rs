@@ -22,7 +22,7 @@ pub struct StoredCard {
     pub last: String,
     /// Whether the reader has been right, and not by a guess, since the last wrong answer.
     pub is_known: bool,
-    /// The wrong option that the reader chose last, or the point that an interview answer left out.
+    /// The wrong option that the reader chose last. Up to 841fec2e, it could also be a missed point of an interview.
     pub mistake: Option<String>,
     /// The wrong options since the topic was last known, oldest first. Its belief is named if one of them states it.
     pub picks: Vec<String>,
@@ -38,12 +38,6 @@ pub fn pick_id(question: &str, option: &str) -> String {
 #[must_use]
 pub fn parts_of_pick(pick: &str) -> Option<(&str, &str)> {
     pick.split_once('/')
-}
-
-/// What a card has in place of a wrong option, after an interview answer that left out this point.
-#[must_use]
-pub fn missed_point(lesson: &str, point: &str) -> String {
-    format!("{lesson}:{point}")
 }
 
 impl StoredCard {

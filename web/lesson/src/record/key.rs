@@ -46,6 +46,14 @@ pub(super) fn test_questions(self_test: &str) -> String {
     answer(self_test, ".questions")
 }
 
+pub(super) fn first_result(self_test: &str) -> String {
+    answer(self_test, ".first-result")
+}
+
+pub(super) fn earlier_interview(lesson: &str) -> String {
+    format!("{PROGRESS}{lesson}:interview:earlier")
+}
+
 pub(super) fn interview(lesson: &str) -> String {
     format!("{PROGRESS}{lesson}:interview:answer")
 }

@@ -14,10 +14,10 @@ mod tests;
 mod text;
 
 pub use answer::{StoredAnswer, earlier_beliefs, save_earlier_beliefs};
-pub use card::{Ladder, StoredCard, missed_point, parts_of_pick, pick_id};
+pub use card::{Ladder, StoredCard, parts_of_pick, pick_id};
 pub use interview::{InterviewAnswer, InterviewStage};
 pub use level::{ChallengeProgress, LevelProgress, LevelStage};
-pub use self_test::TestForm;
+pub use self_test::{TestForm, TestResult};
 pub use stars::{Move, Star, Stars};
 pub use text::{KeptText, SqlDraft, TabVisit, TextSource};
 

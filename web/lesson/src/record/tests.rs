@@ -185,3 +185,76 @@ fn what_was_missed_picks_the_follow_ups() {
         assert_eq!(asked.iter().map(|point| &*point.id).collect::<String>(), expected);
     }
 }
+
+fn left_out(store: &MapStore) -> String {
+    let points = points();
+    InterviewAnswer::left_out(store, "any", &points).iter().map(|point| &*point.id).collect()
+}
+
+fn answer_again(store: &MapStore) {
+    let begun = InterviewAnswer { stage: InterviewStage::Answer, ..InterviewAnswer::default() };
+    assert!(begun.save(store, "any", &points()));
+}
+
+#[test]
+fn the_last_finished_answer_says_which_points_were_left_out() {
+    let store = MapStore::default();
+    answer_again(&store);
+    assert_eq!(left_out(&store), "");
+
+    // All three points are about one topic, whose card has room for only one.
+    store.save(&key::card("topic"), "0\t0\t0\t\t0\tany:a");
+    assert_eq!(left_out(&store), "a", "an earlier release has kept only the card");
+    for (ticked, missed) in [(&[][..], "abc"), (&["a", "b"], "c"), (&["a", "b", "c"], "")] {
+        interview(ticked, "").save(&store, "any", &points());
+        assert_eq!(left_out(&store), missed);
+        answer_again(&store);
+        assert_eq!(left_out(&store), missed, "the next answer isn't finished");
+    }
+}
+
+#[test]
+fn a_typed_answer_outlasts_the_next_one_and_any_that_are_only_spoken() {
+    let store = MapStore::default();
+    let earlier = || InterviewAnswer::earlier(&store, "any", &points()).map(|answer| answer.typed);
+    interview(&["a"], "one\ttwo\n三").save(&store, "any", &points());
+    assert_eq!(earlier(), None);
+
+    for typed in ["", " ", "better"] {
+        answer_again(&store);
+        interview(&["b"], typed).save(&store, "any", &points());
+        assert_eq!(earlier().as_deref(), Some("one\ttwo\n三"));
+    }
+    answer_again(&store);
+    assert_eq!(earlier().as_deref(), Some("better"));
+}
+
+#[test]
+fn a_figure_keeps_its_last_version_when_the_pages_text_comes_back() {
+    let text = |text: &str| Some(text.to_owned());
+    let edited = KeptText { text: text("mine"), replaced: text("older") };
+    assert_eq!(edited.clone().keeping(text("other")), edited);
+
+    let reset = KeptText::default().keeping(edited.last_version());
+    assert_eq!(reset, KeptText { text: None, replaced: text("mine") });
+    assert_eq!(reset.last_version(), text("mine"));
+    assert_eq!(KeptText::default().keeping(None).last_version(), None);
+}
+
+#[test]
+fn a_first_result_is_written_as_the_fixture_has_it() {
+    let (fixture, store) = fixture();
+    let id = text(&fixture["selfTest"]["id"]);
+    let first = TestResult::load_first(&store, id).expect("a result");
+    assert_eq!(json!(first.answers), fixture["selfTest"]["firstAnswers"]);
+
+    let written = MapStore::default();
+    for (question, given) in &first.answers {
+        StoredAnswer { given: given.clone(), is_guess: false }.save(&written, id, question);
+    }
+    save_earlier_beliefs(&written, id, &first.earlier_beliefs);
+    let current = first.answers.into_iter().map(|(question, _)| question).collect();
+    let form = TestForm { id: id.to_owned(), current, ..TestForm::default() };
+    form.restart(&written, &form.current);
+    assert_eq!(written.load(&key::first_result(id)), store.load(&key::first_result(id)));
+}

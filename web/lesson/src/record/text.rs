@@ -32,6 +32,21 @@ impl KeptText {
         true
     }
 
+    /// What "Your last version" opens: the reader's text or, after a reset, the one that it has replaced.
+    #[must_use]
+    pub fn last_version(self) -> Option<String> {
+        self.text.or(self.replaced)
+    }
+
+    /// The page's own text is no version of the reader's, so it's stored with the `last_version` that it replaces.
+    #[must_use]
+    pub fn keeping(self, last_version: Option<String>) -> Self {
+        if self.text.is_some() {
+            return self;
+        }
+        Self { text: None, replaced: last_version.or(self.replaced) }
+    }
+
     /// Another compiler may hash differently, which at worst makes one needless draft.
     #[must_use]
     pub fn checksum(&self) -> String {

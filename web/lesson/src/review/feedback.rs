@@ -1,7 +1,6 @@
 //! What a page shows after an answer, besides the question's own words. The questions of a quiz share it.
 
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 
 /// A belief in one language.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -36,8 +35,6 @@ pub struct ListedTopic {
     pub name: String,
     /// The page that teaches it, if any does.
     pub page: Option<Section>,
-    /// The points of interviews that are about it, by what a card calls them.
-    pub points: BTreeMap<String, String>,
 }
 
 /// A figure of the site.

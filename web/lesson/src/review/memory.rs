@@ -65,12 +65,10 @@ impl<Cards: Store> Memory<Cards> {
         self.card(&topic.id)?.picks.into_iter().rfind(|pick| topic.stated_by.contains(pick))
     }
 
-    /// Makes a topic due after a mistake in a level, or an interview answer that left this `point` out.
+    /// Makes a topic due after a mistake in a level, or an interview answer that left out a point about it.
     /// Returns whether that could be saved.
-    pub fn missed(&self, topic: &str, point: Option<String>) -> bool {
-        let mut card = self.after_mistake(topic);
-        card.mistake = point.or(card.mistake);
-        card.save(&self.store, topic)
+    pub fn missed(&self, topic: &str) -> bool {
+        self.after_mistake(topic).save(&self.store, topic)
     }
 
     /// Moves the cards that an answer says something about. `topics` has to include those that the question

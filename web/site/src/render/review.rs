@@ -13,7 +13,6 @@ use crate::{
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{
     question::{Question, Quiz},
-    record::missed_point,
     review::{DAYS_MAX, ListedTopic},
 };
 use fencelab_playground::QuizData;
@@ -38,6 +37,7 @@ pub fn body(book: &Book, lang: Lang) -> Result<Markup, Problem> {
         home: Some("../".to_owned()),
         ..review_of(Vec::new(), book, lang)
     };
+    let self_tests: Vec<&str> = book.self_tests().map(|test| test.id.as_str()).collect();
     Ok(html! {
         h1 { (about(lang).0) }
         (island::review(data)?)
@@ -55,7 +55,7 @@ pub fn body(book: &Book, lang: Lang) -> Result<Markup, Problem> {
                 zh: "进度只保存在这个浏览器里。换设备时，可以存成文件再导入。",
                 en: "Your progress is only in this browser. To move it to another one, save it to a file."))
         }
-        div data-progress=(DAYS_MAX) {}
+        div data-progress=(DAYS_MAX) data-self-tests=(self_tests.join(" ")) {}
         p {
             a href="cards.tsv" download=(format!("fencelab-{}.tsv", lang.as_tag())) {
                 (pick!(lang, zh: "下载记忆卡片（可导入Anki）", en: "Download the cards for Anki"))
@@ -66,7 +66,11 @@ pub fn body(book: &Book, lang: Lang) -> Result<Markup, Problem> {
 
 fn review_of(items: Vec<Question<String>>, book: &Book, lang: Lang) -> QuizData {
     let data = QuizData::new("review", Quiz { id: "review".to_owned(), items }, lang);
-    QuizData { review: true, listed: Some(listed(book, lang)), ..data }
+    let interviews = book.lessons.iter().filter_map(|lesson| {
+        Some((lesson.id.clone(), lesson.interview.as_ref()?.in_lang(lang).points))
+    });
+    let interviews = interviews.collect();
+    QuizData { review: true, listed: Some(listed(book, lang)), interviews, ..data }
 }
 
 fn listed(book: &Book, lang: Lang) -> BTreeMap<String, ListedTopic> {
@@ -75,15 +79,7 @@ fn listed(book: &Book, lang: Lang) -> BTreeMap<String, ListedTopic> {
         let path = book.prose().find(|(_, page)| std::ptr::eq(*page, lesson)).map(|(path, _)| path);
         let page = feedback::whole_page(lesson, path.unwrap_or_default(), book, lang);
         let name = name.to_lang(lang);
-        listed.insert(id.to_owned(), ListedTopic { name, page, points: BTreeMap::new() });
-    }
-
-    for lesson in &book.lessons {
-        for point in lesson.interview.iter().flat_map(|interview| &interview.points) {
-            if let Some(topic) = listed.get_mut(&point.misconception) {
-                topic.points.insert(missed_point(&lesson.id, &point.id), point.text.to_lang(lang));
-            }
-        }
+        listed.insert(id.to_owned(), ListedTopic { name, page });
     }
     listed
 }

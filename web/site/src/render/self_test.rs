@@ -14,7 +14,6 @@ pub fn data(test: &Lesson, book: &Book, lang: Lang) -> SelfTestData {
     let onward = (!book.levels.is_empty()).then(|| Onward::to("levels/", label));
     let first = book.self_tests().find(|first| test.follows.as_ref() == Some(&first.id));
     SelfTestData {
-        follows: test.follows.clone(),
         form: form(test),
         first_form: first.map(form),
         onward,

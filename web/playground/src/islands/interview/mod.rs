@@ -15,7 +15,7 @@ use crate::ui::{
 use fencelab::wording::Lang;
 use fencelab_lesson::{
     question::interview::{Interview, Point},
-    record::{InterviewAnswer, InterviewStage as Stage, missed_point},
+    record::{InterviewAnswer, InterviewStage as Stage},
 };
 use gloo_timers::callback::Interval;
 use serde::{Deserialize, Serialize};
@@ -114,6 +114,7 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
         <div class="fl fl-interview" ref={root} lang={data.lang.as_tag()} data-stage={state.stage.as_text()}>
             <p class="fl-interview-question">{ with_code(&data.interview.question) }</p>
             <div>{ screen }</div>
+            { earlier_answer(data) }
             { unsaved_warning(*is_saved, data.lang) }
         </div>
     })
@@ -123,9 +124,8 @@ pub fn InterviewIsland(props: &InterviewProps) -> Html {
 fn save(state: &InterviewAnswer, act: &Act, data: &InterviewData) -> bool {
     let mut is_saved = state.save(&Area::Browser, &data.lesson, &data.interview.points);
     if matches!(act, Act::Go(Stage::FollowUp)) {
-        for Point { id, misconception, .. } in state.missed(&data.interview.points) {
-            let mistake = missed_point(&data.lesson, id);
-            is_saved &= memory().missed(misconception, Some(mistake));
+        for point in state.missed(&data.interview.points) {
+            is_saved &= memory().missed(&point.misconception);
         }
     }
     is_saved
@@ -226,11 +226,24 @@ fn follow_up(parts: &InterviewView) -> Html {
     };
     html! {
         <>
+            <p class="fl-interview-typed" hidden={state.typed.trim().is_empty()}><b>{ words(lang).your_answer }</b>{ &state.typed }</p>
             <p><b>{ words(lang).good_answer }</b>{ with_code(answer) }</p>
             <p>{ summary }</p>
             <div class="fl-follow-ups">{ each(state.followed_up(points).into_iter().map(card)) }</div>
             { parts.button("", words(lang).answer_again, Stage::Answer) }
         </>
+    }
+}
+
+/// What the reader had typed before "Answer again". It's folded, so that it doesn't prompt the next answer.
+fn earlier_answer(data: &InterviewData) -> Html {
+    let earlier = InterviewAnswer::earlier(&Area::Browser, &data.lesson, &data.interview.points);
+    let typed = earlier.unwrap_or_default().typed;
+    html! {
+        <details class="fl-interview-earlier" hidden={typed.trim().is_empty()}>
+            <summary>{ words(data.lang).earlier_answer }</summary>
+            <p class="fl-interview-typed">{ &typed }</p>
+        </details>
     }
 }
 

@@ -17,6 +17,8 @@ fencelab_lesson::texts! {
             zh: "要点都讲到了。面试官还会追问，先答，再点开：",
             en: "You made every point. The interviewer has one more question. Answer it, then open it:",
         },
+        your_answer = { zh: "你的回答：", en: "Your answer: " },
+        earlier_answer = { zh: "你之前写的回答", en: "Your earlier answer" },
         good_answer = { zh: "参考答案：", en: "One good answer: " },
         answer_again = { zh: "再答一次", en: "Answer again" },
     }

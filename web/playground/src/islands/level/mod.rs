@@ -108,7 +108,7 @@ fn use_effects(
         if state.answer == Some(false)
             && let Some(topic) = &state.data.misconception
         {
-            memory().missed(topic, None);
+            memory().missed(topic);
         }
         if let Some(correct) = state.answer {
             PageEvent::level_answer(lesson, &level.id, "level", correct).send_to_window();

@@ -10,7 +10,7 @@ use crate::{
 use fencelab::wording::Lang;
 use fencelab_diagram::layout::FigureAxis;
 use fencelab_lesson::{
-    question::{Question, Quiz},
+    question::{Question, Quiz, interview::Point},
     record::TestForm,
     review::{BeliefView, FigureView, ListedTopic, TopicView},
 };
@@ -56,6 +56,9 @@ pub struct QuizData {
     /// For the review, all topics by id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub listed: Option<BTreeMap<String, ListedTopic>>,
+    /// For the review, the points of each interview, by its lesson.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub interviews: BTreeMap<String, Vec<Point<String>>>,
     /// For the review, questions with other numbers. web/loader/course/practice.ts picks among them.
     #[serde(skip_serializing_if = "Option::is_none", skip_deserializing)]
     pub variants: Option<Vec<Question<String>>>,
@@ -77,11 +80,9 @@ pub struct QuizData {
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct SelfTestData {
-    /// The id of the self-test that the result is compared with.
-    pub follows: Option<String>,
     /// Its questions, now and earlier.
     pub form: TestForm,
-    /// The same for the self-test that it follows.
+    /// The same for the self-test that it follows, with whose first result its own is compared.
     pub first_form: Option<TestForm>,
     /// Where a reader goes who has nothing to read up on.
     pub onward: Option<Onward>,
@@ -121,6 +122,7 @@ impl QuizData {
             self_test: None,
             review: false,
             listed: None,
+            interviews: BTreeMap::new(),
             variants: None,
             round: None,
             home: None,

@@ -143,7 +143,7 @@ fn the_beliefs_that_6db2e749_has_named_stay_named_until_they_are_put_right() {
         let Some(belief) = key.strip_prefix("fencelab:1:card:") else { continue };
         let mut reader = Reader::new(&COURSE);
         reader.memory.store.get_mut().insert(key.clone(), card);
-        reader.memory.missed(belief, Some("08-remember:point".to_owned()));
+        reader.memory.missed(belief);
         assert!(reader.named() == [belief] || unnamed.contains(&belief), "{belief}");
 
         let [item] = reader.due_tomorrow().try_into().expect(belief);

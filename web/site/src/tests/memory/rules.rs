@@ -109,7 +109,7 @@ fn only_knowing_another_question_that_offers_a_named_belief_clears_it() {
     for mut reader in [today, earlier] {
         reader.on_page("beside", Reply::Wrong("slip"));
         reader.on_page("beside", Reply::DoNotKnow);
-        reader.memory.missed("stops", None);
+        reader.memory.missed("stops");
         reader.on_page("first", Reply::Right);
         reader.on_page("beside", Reply::Right);
         reader.in_review("elsewhere", Reply::Lucky);

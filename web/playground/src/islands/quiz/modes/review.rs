@@ -11,11 +11,16 @@ use crate::{
         data::{QuizData, QuizProps},
         kinds::{self, QuestionProps, QuizContext, card, feedback},
     },
-    ui::{hooks::use_window_event, spans::with_code, storage::memory, translatable::translatable},
+    ui::{
+        hooks::use_window_event,
+        spans::with_code,
+        storage::{Area, memory},
+        translatable::translatable,
+    },
 };
 use fencelab_lesson::{
-    question::{Answer, Question},
-    record::parts_of_pick,
+    question::{Answer, Question, interview::Point},
+    record::{InterviewAnswer, parts_of_pick},
     review::{BeliefView, TopicView},
 };
 use std::rc::Rc;
@@ -77,11 +82,28 @@ struct Rows<'a> {
     missed: Vec<Html>,
     known: Vec<Html>,
     untried: Vec<Html>,
+    /// The missed points of interviews that are about none of these topics.
+    left_out: Vec<&'a Point<String>>,
+}
+
+/// The points that the reader's interview answers have left out.
+fn left_out(data: &QuizData) -> Vec<&Point<String>> {
+    if data.still {
+        return Vec::new();
+    }
+    let interviews = data.interviews.iter();
+    interviews
+        .flat_map(|(lesson, points)| InterviewAnswer::left_out(&Area::Browser, lesson, points))
+        .collect()
+}
+
+fn left_out_note(data: &QuizData, point: &Point<String>) -> Html {
+    html! { <p data-missed="">{ words(data.lang).left_out }{ result::quoted(&point.text) }</p> }
 }
 
 fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
     let memory = (!data.still).then(memory);
-    let mut rows = Rows::default();
+    let mut rows = Rows { left_out: left_out(data), ..Rows::default() };
     for topic in &data.topics {
         let Some(listed) = data.listed.as_ref().and_then(|all| all.get(&topic.id)) else {
             continue;
@@ -89,7 +111,8 @@ fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
         let card = memory.as_ref().and_then(|memory| memory.card(&topic.id));
         let is_named = memory.as_ref().is_some_and(|memory| !memory.named_by(topic).is_empty());
         let belief = data.beliefs.get(&topic.id).filter(|_| is_named);
-        let point = card.as_ref().and_then(|card| listed.points.get(card.mistake.as_ref()?));
+        let points = rows.left_out.extract_if(.., |point| point.misconception == topic.id);
+        let points: Vec<Html> = points.map(|point| left_out_note(data, point)).collect();
         // A named belief has its link in its card.
         let section = listed.page.as_ref().filter(|_| belief.is_none());
 
@@ -100,9 +123,7 @@ fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
                 } else {
                     <p>{ with_code(&listed.name) }</p>
                 }
-                if let Some(point) = point {
-                    <p data-missed="">{ words(data.lang).left_out }{ result::quoted(point) }</p>
-                }
+                { for points }
                 { section.and_then(|section| feedback::read_why(quiz, section)) }
             </li>
         };
@@ -160,7 +181,7 @@ fn view(data: &Rc<QuizData>, quiz: &QuizContext, button: Html) -> Html {
     let lang = data.lang;
     let rows = rows(data, quiz);
     let head = head(data, &rows);
-    let Rows { named, missed, known, untried } = rows;
+    let Rows { named, missed, known, untried, left_out } = rows;
     let has_beliefs = !named.is_empty();
     html! {
         <>
@@ -168,6 +189,7 @@ fn view(data: &Rc<QuizData>, quiz: &QuizContext, button: Html) -> Html {
             <ul class="fl-beliefs" data-ideas="held">{ for named.into_iter().map(|(_, row)| row) }</ul>
             <div class="fl-result-buttons">{ button }</div>
             { folded_list("held", &words::missed_or_guessed(missed.len(), lang), !has_beliefs, missed) }
+            { for left_out.into_iter().map(|point| left_out_note(data, point)) }
             { folded_list("known", &words::got_right(known.len(), lang), known.len() <= OPEN_ROWS_MAX, known) }
             { folded_list("new", &words::not_tried(untried.len(), lang), false, untried) }
         </>

@@ -12,6 +12,9 @@ fencelab_lesson::texts! {
         read_first = { zh: "读第一段讲解", en: "Read the first section" },
         share = { zh: "发给同事", en: "Share the test" },
         retake = { zh: "重新测一次", en: "Take it again" },
+        see_first = { zh: "看第一次的结果", en: "See your first result" },
+        first_result = { zh: "第一次的结果", en: "Your first result" },
+        back_to_latest = { zh: "回到最近一次", en: "Back to your latest attempt" },
         tomorrow = { zh: "明天，复习页会再考这些内容。", en: "The review page will ask about these again tomorrow." },
         stays_here = { zh: "你的答案只保存在这个浏览器里。", en: "Your answers stay in this browser." },
         goes_to_host = {

@@ -86,10 +86,11 @@ impl<'a> Findings<'a> {
 pub fn view(
     data: &QuizData,
     questions: &[QuestionProps],
-    state: &TestState,
+    test: &TestState,
     is_guest: bool,
 ) -> Html {
     let lang = data.lang;
+    let state = test.shown();
     let findings = Findings::new(data, questions, state);
     let Findings { beliefs, wrong, not_known, right } = &findings;
     let gone = findings.gone(&state.earlier_beliefs, data);
@@ -99,7 +100,7 @@ pub fn view(
     let wrong_title = if beliefs.is_empty() { words::got_wrong } else { words::more_got_wrong };
     html! {
         <>
-            { head(data, &findings, questions.len(), gone.len()) }
+            { head(data, &findings, questions.len(), gone.len(), test.shows_first) }
             <ul class="fl-beliefs" data-ideas="held">{ for belief_rows }</ul>
             { folded_list("gone", &words::beliefs_gone(gone.len(), lang), true, gone_rows.collect()) }
             { folded_list("wrong", &wrong_title(wrong.len(), lang), beliefs.is_empty(), answer_rows(wrong)) }
@@ -117,7 +118,7 @@ pub fn view(
             </div>
             // The page's script says here what became of the link.
             <p class="fl-shared" role="status" />
-            <p class="fl-small-print" hidden={is_guest || state.is_lost}>
+            <p class="fl-small-print" hidden={is_guest || test.is_lost}>
                 if right.len() < questions.len() {
                     <a href={data.address("review/")}>{ words(lang).tomorrow }</a>{ " " }
                 }
@@ -127,12 +128,21 @@ pub fn view(
     }
 }
 
-fn head(data: &QuizData, findings: &Findings<'_>, count: usize, gone: usize) -> Html {
+fn head(
+    data: &QuizData,
+    findings: &Findings<'_>,
+    count: usize,
+    gone: usize,
+    is_first_result: bool,
+) -> Html {
     let Findings { beliefs, right, .. } = findings;
     let lang = data.lang;
     let mut standing = vec![words::score(right.len(), count, lang)];
+    if is_first_result {
+        standing.insert(0, words(lang).first_result.to_owned());
+    }
     let first_form = data.self_test.as_ref().and_then(|test| test.first_form.as_ref());
-    if let Some(marks) = first_form.and_then(|form| form.marks(&Area::Browser)) {
+    if let Some(marks) = first_form.and_then(|form| form.first_marks(&Area::Browser)) {
         let right = marks.iter().filter(|is_right| **is_right).count();
         standing.push(words::first_score(right, marks.len(), lang));
     }

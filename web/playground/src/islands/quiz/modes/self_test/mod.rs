@@ -26,12 +26,13 @@ use yew::prelude::*;
 #[component]
 pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
     let state = use_state_eq(|| TestState::load(data));
-    let quiz = use_memo(state.question_ids.clone(), |_| {
-        quiz_context(data, state.questions(data).into_iter().cloned().collect())
+    let shown = state.shown();
+    let quiz = use_memo(shown.question_ids.clone(), |_| {
+        quiz_context(data, shown.questions(data).into_iter().cloned().collect())
     });
-    let current = state.current();
+    let current = shown.current();
     let count = quiz.questions.len();
-    let root = use_screen(current);
+    let root = use_screen(current + usize::from(state.shows_first));
     let follow_other_tab = {
         let data = data.clone();
         let state = state.setter();
@@ -51,16 +52,15 @@ pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
             next: None,
         })
         .collect();
-    let retake = {
-        let data = data.clone();
-        let state = state.setter();
-        Callback::from(move |()| state.set(TestState::restart(&data)))
-    };
 
     let lang = data.lang;
     let is_finished = current == count;
     let is_guest = data.self_test.as_ref().is_some_and(|test| test.is_guest);
-    let is_former = !data.unasked.is_empty() && state.question_ids != state::ids_on_page(data);
+    // Both results have rows with the same keys, and an opened card belongs to only one of them.
+    let result = is_finished.then(|| {
+        html! { <key={usize::from(state.shows_first)}>{ findings::view(data, &questions, &state, is_guest) }</> }
+    });
+    let is_former = !data.unasked.is_empty() && shown.question_ids != state::ids_on_page(data);
     translatable(html! {
         <div class="fl fl-quiz fl-whole-page fl-self-test" lang={lang.as_tag()} ref={root}
             data-begun={(current > 0).then_some("")} data-former={is_former.then_some("")}>
@@ -68,13 +68,37 @@ pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
             { each(questions.iter().map(|props| question(props, data, &state))) }
             <div class="fl-paper">if is_former { { paper(data) } }</div>
             <p class="fl-small-print" hidden={!is_guest}>{ words(lang).goes_to_host }</p>
-            <div class="fl-quiz-result">if is_finished { { findings::view(data, &questions, &state, is_guest) } }</div>
+            <div class="fl-quiz-result">{ result }</div>
             { note(if state.is_lost { common_words::words(lang).not_saved } else { "" }) }
-            <div class="fl-test-foot" hidden={!is_finished}>
-                <button type="button" name="retake" onclick={single_click(retake)}>{ words(lang).retake }</button>
-            </div>
+            { foot(data, &state) }
         </div>
     })
+}
+
+/// Leads to another attempt, and between the current one and the first result.
+fn foot(data: &Rc<QuizData>, state: &UseStateHandle<TestState>) -> Html {
+    let retake = {
+        let data = data.clone();
+        let state = state.clone();
+        Callback::from(move |()| state.set(state.restarted(&data)))
+    };
+    let switch = {
+        let state = state.clone();
+        Callback::from(move |()| {
+            state.set(TestState { shows_first: !state.shows_first, ..(*state).clone() });
+        })
+    };
+
+    let words = words(data.lang);
+    let label = if state.shows_first { words.back_to_latest } else { words.see_first };
+    let offers_retake = state.is_finished() && !state.shows_first;
+    let offers_first = state.first.is_some();
+    html! {
+        <div class="fl-test-foot" hidden={!offers_retake && !offers_first}>
+            <button type="button" name="retake" hidden={!offers_retake} onclick={single_click(retake)}>{ words.retake }</button>
+            <button type="button" name="first" hidden={!offers_first} onclick={single_click(switch)}>{ label }</button>
+        </div>
+    }
 }
 
 /// Today's questions, for a reader whose attempt has others: the printed key is for these.

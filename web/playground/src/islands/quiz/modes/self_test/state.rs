@@ -6,9 +6,13 @@ use crate::{
 };
 use fencelab_lesson::{
     question::{Answer, Question},
-    record::{StoredAnswer, TestForm, earlier_beliefs, key, parts_of_pick, save_earlier_beliefs},
+    record::{
+        StoredAnswer, TestForm, TestResult, earlier_beliefs, key, parts_of_pick,
+        save_earlier_beliefs,
+    },
     review::{CheckedAnswer, TopicView},
 };
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, StorageEvent};
 
@@ -22,6 +26,10 @@ pub struct TestState {
     pub picked: Answer,
     /// In a finished test that follows another, the ids of the beliefs that the reader held before.
     pub earlier_beliefs: Vec<String>,
+    /// The first finished attempt, once the reader has started again.
+    pub first: Option<Rc<TestState>>,
+    /// Whether the screen shows that attempt.
+    pub shows_first: bool,
     /// Whether saving has failed.
     pub is_lost: bool,
 }
@@ -37,7 +45,9 @@ impl TestState {
             Some(form) => form.attempt(&Area::Browser),
             None => ids_on_page(data),
         };
+        let first = TestResult::load_first(&Area::Browser, &data.lesson).filter(|_| !data.still);
         Self {
+            first: first.map(|result| Rc::new(Self::of_result(result, data))),
             answers: question_ids.iter().map(|id| load_answer(data.question(id)?)).collect(),
             question_ids,
             earlier_beliefs: earlier_beliefs(&Area::Browser, &data.lesson),
@@ -45,21 +55,47 @@ impl TestState {
         }
     }
 
+    /// An answer that no longer fits its question is left out.
+    fn of_result(result: TestResult, data: &QuizData) -> Self {
+        let mut state = Self { earlier_beliefs: result.earlier_beliefs, ..Self::default() };
+        for (id, given) in result.answers {
+            let Some(question) = data.question(&id) else { continue };
+            let stored = StoredAnswer { given, is_guess: false };
+            let Some(answer) = stored.answer_to(question) else { continue };
+            state.question_ids.push(id);
+            state.answers.push(Some(Graded::new(question, answer, false)));
+        }
+        state
+    }
+
+    /// The attempt that's on the screen.
+    pub fn shown(&self) -> &Self {
+        self.first.as_deref().filter(|_| self.shows_first).unwrap_or(self)
+    }
+
     /// The attempt's questions.
     pub fn questions<'a>(&self, data: &'a QuizData) -> Vec<&'a Question<String>> {
         self.question_ids.iter().filter_map(|id| data.question(id)).collect()
     }
 
-    /// Forgets the answers. The cards stay, and so does a host's score.
-    pub fn restart(data: &QuizData) -> Self {
+    /// Starts another attempt. The first result and the cards stay, and so does a host's score.
+    pub fn restarted(&self, data: &QuizData) -> Self {
         let question_ids = ids_on_page(data);
-        match own_form(data) {
-            Some(form) => form.forget_attempt(&Area::Browser),
-            None => question_ids
-                .iter()
-                .for_each(|id| StoredAnswer::forget(&Area::Browser, &data.lesson, id)),
+        let form = data.self_test.as_ref().map(|test| &test.form);
+        let is_saved = form.is_none_or(|form| form.restart(&Area::Browser, &self.question_ids));
+        // Where nothing can be stored, the first result lasts as long as the page.
+        let first = Self::load(data).first.or_else(|| self.first.clone());
+        Self {
+            answers: vec![None; question_ids.len()],
+            question_ids,
+            first: first.or_else(|| Some(Rc::new(self.clone()))),
+            is_lost: !is_saved,
+            ..Self::default()
         }
-        Self { answers: vec![None; question_ids.len()], question_ids, ..Self::default() }
+    }
+
+    pub fn is_finished(&self) -> bool {
+        self.current() == self.answers.len()
     }
 
     /// The place of the first open question or, at the end, the number of questions.
@@ -84,7 +120,7 @@ impl TestState {
         }
         next.is_lost |= !stored.save(&Area::Browser, &data.lesson, &question.id);
         next.answers[place] = Some(Graded::new(question, answer, false));
-        if next.current() == next.answers.len() {
+        if next.is_finished() {
             next.finish(data);
         }
         next
@@ -93,7 +129,8 @@ impl TestState {
     fn finish(&mut self, data: &QuizData) {
         let memory = memory();
         // The cards are about to forget what this test clears, and the lessons may have cleared the first test's.
-        if let Some(first_test) = data.self_test.as_ref().and_then(|test| test.follows.as_ref()) {
+        if let Some(first_test) = data.self_test.as_ref().and_then(|test| test.first_form.as_ref())
+        {
             let held = data.topics.iter().filter(|topic| {
                 was_picked_in(first_test, topic) || !memory.named_by(topic).is_empty()
             });
@@ -130,10 +167,9 @@ pub fn is_changed_by(event: &Event, data: &QuizData) -> bool {
     key.is_some_and(|key| key::is_answer_in(&data.lesson, &key))
 }
 
-fn was_picked_in(test: &str, topic: &TopicView) -> bool {
+fn was_picked_in(test: &TestForm, topic: &TopicView) -> bool {
     let mut options = topic.stated_by.iter().filter_map(|pick| parts_of_pick(pick));
     options.any(|(question, option)| {
-        StoredAnswer::load(&Area::Browser, test, question)
-            .is_some_and(|stored| stored.given == option)
+        test.first_answer(&Area::Browser, question).is_some_and(|given| given == option)
     })
 }
