@@ -51,6 +51,41 @@ test("an edit starts from the figure's state, outlasts the editor, and is one ta
   await expect(figure.text).toHaveValue(/lease 60s/);
 });
 
+test("the editor's Reset keeps the reader's last version, and so does undoing a change", async ({ page }) => {
+  const figure = await editSeed(page);
+  const story = await figure.text.inputValue();
+  const own = `${story}# mine\n`;
+  await paste(figure.text, own);
+  await figure.button("Reset").tap();
+  await expect(figure.text).toHaveValue(story);
+  await expect(figure.button("Your last version")).toBeInViewport({ ratio: 1 });
+
+  await editSeed(page);
+  await paste(figure.text, `${story}# a slip\n`);
+  await figure.button("Undo").tap();
+  await expect(figure.text).toHaveValue(story);
+
+  await page.reload();
+  await wake(page, "fencelab-timeline[name=seed]");
+  await figure.button("Your last version").tap();
+  await expect(figure.text).toHaveValue(own);
+});
+
+test("Reset in a frame's lab keeps the reader's last version", async ({ page }) => {
+  await page.goto("/en/embed/02-timeline/seed/");
+  const figure = new Timeline(page, "en", "seed");
+  await figure.openLab();
+  const own = `${await figure.text.inputValue()}# mine\n`;
+  await paste(figure.text, own);
+  await figure.show("more");
+  await figure.button("Reset").tap();
+  await expect(figure.text).not.toHaveValue(own);
+
+  await page.reload();
+  await figure.button("Your last version").tap();
+  await expect(figure.text).toHaveValue(own);
+});
+
 test("typing moves no other line, and the offer to ask later takes the verdict's place", async ({ page }) => {
   const figure = await editSeed(page);
   await paste(figure.text, (await figure.text.inputValue()).replace("lease 10s", "lease 60s"));

@@ -1,9 +1,9 @@
 // Permalinks: a link restores the whole state, and never overwrites the reader's saved version.
-import { expect, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import frozen from "../loader/link/links.frozen.json" with { type: "json" };
 import { paste } from "./editor";
 import { test } from "./fixtures";
-import { question, Timeline, openList } from "./lesson";
+import { question, Timeline, openList, unfoldControls } from "./lesson";
 
 const NOTE = ".fl-note-link";
 
@@ -67,6 +67,62 @@ test("the reader's own version survives a link, and the address follows what is 
   await page.reload();
   await opened.root.scrollIntoViewIfNeeded();
   await expect(opened.text).toHaveValue(/pause 7s/);
+});
+
+const answerOf = (page: Page): Locator => page.locator(".fl-tried");
+
+test("a link, the address and an iframe give their reader the sender's verdict", async ({ page, context }) => {
+  test.slow();
+  const sender = await Timeline.open(page, "en");
+  await sender.button("Try every order").click();
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "safe");
+  await page.getByText(/^Assumptions:/).click();
+  await page.getByRole("combobox", { name: "Extra faults:" }).selectOption({ index: 1 });
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "broken");
+  const verdict = await answerOf(page).innerText();
+  await sender.button("Back to my run").click();
+  const link = await copied(sender);
+  await page.locator("[data-export=iframe]").click();
+  await expect(page.locator(".fl-lab-menu .fl-share-said")).toContainText("code is copied");
+  const frameAddress = (await page.evaluate(() => navigator.clipboard.readText())).split('"')[1] ?? "";
+
+  const other = await context.newPage();
+  const reader = await arrive(other, link);
+  await reader.button("Try every order").click();
+  await expect(answerOf(other)).toHaveText(verdict);
+
+  // The address follows each switch, and closing the answer changes none.
+  await other.getByText(/^Assumptions:/).click();
+  await other.getByRole("checkbox", { name: "messages arrive in order" }).uncheck();
+  await other.locator(".fl-explored-close").click();
+  await expect(other).not.toHaveURL(link);
+  await other.reload();
+  await expect(other.locator(NOTE)).toBeVisible();
+  await reader.button("Try every order").click();
+  await expect(other.getByText(/^Assumptions:/)).toContainText("1 extra fault, messages in any order");
+
+  await other.goto(frameAddress);
+  const framed = new Timeline(other, "en", "shared-link");
+  await unfoldControls(framed.root);
+  await framed.button("Try to break it").click();
+  await expect(answerOf(other)).toHaveAttribute("data-answer", "broken");
+  await framed.button(framed.words.inLab).click();
+  await framed.button("Try every order").click();
+  await expect(answerOf(other)).toHaveText(verdict);
+});
+
+test("a link can take away the fault that its case comes with", async ({ page }) => {
+  await page.goto("/en/lab/#case=failover");
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "broken");
+  await page.getByText(/^Assumptions:/).click();
+  await page.getByRole("combobox", { name: "Extra faults:" }).selectOption({ index: 0 });
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "safe");
+  const link = await copied(new Timeline(page, "en"));
+
+  await page.goto("about:blank");
+  await arrive(page, link);
+  await expect(page.getByText(/^Assumptions:/)).toContainText("no extra faults");
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "safe");
 });
 
 test("where the reader stands goes along", { tag: "@journey" }, async ({ page }) => {

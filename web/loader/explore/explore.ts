@@ -37,6 +37,7 @@ class Panel {
       lang: tools.langOf(host),
       text,
       names: island?.names,
+      assumptions: island?.assumptions,
       isInQuestion: island === null,
       guess: host.closest<Island>("fencelab-quiz")?.figure,
     });

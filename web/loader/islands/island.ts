@@ -1,6 +1,7 @@
 // Islands, the interactive parts of a page: each wakes up when it comes near the view.
 
 import { loadEditorFor } from "../editor/load";
+import type { Assumptions } from "../link/assumptions";
 import type { State } from "../link/codec";
 import { button, failure, langOf, note, type Lang } from "../page/notes";
 import { styled } from "../page/styled";
@@ -50,6 +51,15 @@ async function fetchProps(address: string): Promise<Props> {
   const answer = await fetch(address);
   if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
   return (await answer.json()) as Props;
+}
+
+// The page for frames shows the timeline of its address as a figure (web/loader/frame/frame.ts), which keeps the link's
+// assumptions for its explorer and its lab.
+async function assumptionsInFrame(island: Element): Promise<Assumptions | undefined> {
+  if (!island.matches("[data-own] > [name=shared-link]")) return undefined;
+  const { decode } = await import("../link/codec");
+  const link = decode(location.hash);
+  return typeof link === "string" ? undefined : link.state.assumptions;
 }
 
 // Resolves when the page can be read: anything fetched earlier would keep the reader waiting.
@@ -107,6 +117,8 @@ export class Island extends HTMLElement {
   #turn = 0;
   // The text that the figure had when the lab was opened from it: so it comes back.
   left: string | undefined;
+  // What its link assumes for "Try every order". It's known once the island is awake.
+  assumptions: Assumptions | undefined;
   // How it gets the data of `data-src`. A quiz that an attempt has put together gets it from several files.
   fetchProps = fetchProps;
   // The first picture and everything next to it, shown while no component runs here.
@@ -192,6 +204,7 @@ export class Island extends HTMLElement {
 
   // Opens the reader's own version: in the figure's editor where the page offers that, and otherwise in the lab.
   async openOwn(): Promise<void> {
+    this.#undoReset();
     const text = this.#stored(this.key);
     // Only the lab's Undo brings back a text that this version has replaced.
     if (this.#stored(`${this.key}:before`) !== null) return this.openLab();
@@ -200,6 +213,19 @@ export class Island extends HTMLElement {
     // `isProgram` needs a module.
     if (offersEditor) await this.wake();
     return text !== null && offersEditor && !isProgram(text) ? this.edit({ text, isRetold: true }) : this.openLab();
+  }
+
+  // After "Reset", the reader's version is stored as the text that the page's has replaced.
+  #undoReset(): void {
+    const replacedKey = `${this.key}:before`;
+    const replaced = this.#stored(replacedKey);
+    if (this.hasOwn || replaced === null) return;
+    try {
+      localStorage.setItem(this.key, replaced);
+      localStorage.removeItem(replacedKey);
+    } catch {
+      // Storage is full, so the lab opens, and its Undo brings that version back.
+    }
   }
 
   // Replaces the text in the lab or the figure. Returns whether it was there to take it.
@@ -371,8 +397,9 @@ export class Island extends HTMLElement {
     try {
       const { src } = this.dataset;
       const props = src === undefined ? undefined : (this.#props ?? this.fetchProps(src));
-      const [mount, fetched] = await Promise.all([this.#load(at), props]);
+      const [mount, fetched, inFrame] = await Promise.all([this.#load(at), props, assumptionsInFrame(this)]);
       this.#props ??= fetched;
+      this.assumptions = this.#opened?.assumptions ?? inFrame;
       if (!this.isConnected || hasStopped()) return;
       // A figure can't show a program, and only now is there a module that can tell.
       if (at === "figure" && isProgram(this.text)) {
@@ -387,7 +414,7 @@ export class Island extends HTMLElement {
       const untold = document.body.classList.contains("fl-untold");
       const editing = this.#editing && { state: this.#editing, section: sectionOf(this), names: this.names ?? [] };
       const edit = { editing, retold: this.isRetold };
-      const app = mount(part, { steps: readSteps(this), ...this.#props, ...here, ...edit, shortPauses, untold, showsText: "lab" in this.dataset });
+      const app = mount(part, { steps: readSteps(this), ...this.#props, ...here, ...edit, shortPauses, assumptions: this.assumptions, untold, showsText: "lab" in this.dataset });
       // Keep the first picture until the component has drawn its own, a moment later.
       await undefined;
       while (!part.hasChildNodes() && !hasStopped()) await new Promise((resolve) => setTimeout(resolve));

@@ -57,7 +57,7 @@ export async function handleExport(request: ExportRequest, root: HTMLElement, pl
     return;
   }
   if (format === "iframe" || format === "markdown" || format === "html") {
-    const code = figure === undefined ? undefined : await snippet(format, figure, tools.langOf(root));
+    const code = figure === undefined ? undefined : await snippet(format, figure, request, tools.langOf(root));
     if (code === undefined) say(figure === undefined ? words.unreadable : words.noFrame);
     else await copy(code, "textarea", place, words, write);
     return;
@@ -78,11 +78,13 @@ export async function handleExport(request: ExportRequest, root: HTMLElement, pl
   }
 }
 
-async function snippet(format: Snippet, text: string, lang: Lang): Promise<string | undefined> {
+// Only a frame can try every order of its text, so only a frame needs the assumptions.
+async function snippet(format: Snippet, text: string, { assumptions }: State, lang: Lang): Promise<string | undefined> {
   if (format === "markdown") return markdownBlock(text);
   if (format === "html") return elementHtml(text, lang);
   const page = lab()?.page;
-  return page && frameHtml(text, new URL("../embed/", page), await frameHeight(text, lang));
+  const state = assumptions ? { text, assumptions } : { text };
+  return page && frameHtml(state, new URL("../embed/", page), await frameHeight(text, lang));
 }
 
 // By then, the picture has been redrawn.

@@ -1,6 +1,6 @@
 // A timeline as code to paste into a post: a Markdown block, the npm package's element, or a frame with this site's figure.
 
-import { encode } from "../link/codec";
+import { encode, type State } from "../link/codec";
 import type { Lang } from "../page/notes";
 
 export function markdownBlock(text: string): string {
@@ -17,8 +17,8 @@ export function elementHtml(text: string, lang: Lang): string {
 }
 
 // `undefined` if the text is too long for an address. `page` is the site's page for frames.
-export function frameHtml(text: string, page: URL, height: number): string | undefined {
-  const hash = encode({ name: "shared", state: { text } });
+export function frameHtml(state: State, page: URL, height: number): string | undefined {
+  const hash = encode({ name: "shared", state });
   if (hash === undefined) return undefined;
   const address = new URL(hash, page).href.replaceAll("&", "&amp;");
   return `<iframe src="${address}" title="Fencelab" width="100%" height="${height}" frameborder="0"></iframe>\n`;

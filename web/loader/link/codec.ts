@@ -2,12 +2,13 @@
 // `#v1.NAME.CODEC.DATA`.
 //
 // NAME is the island's name. DATA is a JSON array in base64url without padding: the text, the
-// pinned text, and the selected moment; missing values at the end are left out. CODEC is the
+// pinned text, the selected moment, and the assumptions; missing values at the end are left out. CODEC is the
 // compression: `d` is raw deflate with the frozen dictionary, `r` is none. The shorter one is used.
 // The last two bytes are a checksum of the data before compression: without it, most changed
 // letters in a link would give a different text, and nobody would notice.
 
 import { deflateSync, inflateSync } from "fflate";
+import { type Assumptions, areAssumptions } from "./assumptions";
 import { DICTIONARY } from "./dictionary";
 
 export interface State {
@@ -16,6 +17,8 @@ export interface State {
   pinned?: string;
   // A moment of the run, in milliseconds.
   at?: number;
+  // Without them, "Try every order" assumes what it does for the text alone.
+  assumptions?: Assumptions;
 }
 
 export interface Link {
@@ -39,7 +42,7 @@ const AT_MAX = 86_400_000;
 
 // Returns `undefined` if the state is too large for a link.
 export function encode({ name, state }: Link): string | undefined {
-  const parts = [state.text, state.pinned ?? null, state.at ?? null];
+  const parts = [state.text, state.pinned ?? null, state.at ?? null, state.assumptions ?? null];
   while (parts.at(-1) === null) parts.pop();
   const raw = new TextEncoder().encode(JSON.stringify(parts));
   if (raw.length > SIZE_MAX || hasLongLine(state)) return undefined;
@@ -91,14 +94,16 @@ function inflated(packed: Uint8Array): Uint8Array {
 }
 
 function checked(parts: unknown): State | undefined {
-  if (!Array.isArray(parts) || parts.length > 3) return undefined;
-  const [text, pinned = null, at = null] = parts as unknown[];
+  if (!Array.isArray(parts) || parts.length > 4) return undefined;
+  const [text, pinned = null, at = null, assumptions = null] = parts as unknown[];
   if (typeof text !== "string") return undefined;
   const state: State = { text };
   if (typeof pinned === "string") state.pinned = pinned;
   else if (pinned !== null) return undefined;
   if (Number.isInteger(at) && (at as number) >= 0 && (at as number) <= AT_MAX) state.at = at as number;
   else if (at !== null) return undefined;
+  if (areAssumptions(assumptions)) state.assumptions = assumptions;
+  else if (assumptions !== null) return undefined;
   return state;
 }
 

@@ -28,6 +28,17 @@ test("what is made today opens, too", () => {
   }
 });
 
+test("a link keeps its assumptions, and isn't opened without one that it can't have", () => {
+  const assumptions = { shortPauses: true, clocksAgree: false, inOrder: false, faults: 2, faultKinds: ["failover"] };
+  const link = { name: "lab", state: { text: longest, assumptions } };
+  assert.deepEqual(decode(encode(link) ?? ""), link);
+
+  for (const odd of [1, [], { faults: 3 }, { faults: "1" }, { inOrder: 0 }, { faultKinds: ["flood"] }, { later: true }]) {
+    const data = base64(signed(Buffer.from(JSON.stringify(["a", null, null, odd]))));
+    assert.equal(decode(`#v1.a.r.${data}`), "damaged", JSON.stringify(odd));
+  }
+});
+
 test("the shorter way is taken", () => {
   const codec = (text: string): string | undefined => encode({ name: "a", state: { text } })?.split(".")[2];
   assert.equal(codec("é"), "r");

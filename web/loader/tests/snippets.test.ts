@@ -16,9 +16,9 @@ test("the element's text stays text, and has no empty line", () => {
   );
 });
 
-test("a frame's address has the whole text", () => {
-  const text = '0s 甲 write "<&>"\n';
-  const address = new URL(frameHtml(text, new URL("https://host/a/en/embed/"), 640)?.split('"')[1] ?? "");
+test("a frame's address has the whole text, and its assumptions", () => {
+  const state = { text: '0s 甲 write "<&>"\n', assumptions: { faults: 1 } };
+  const address = new URL(frameHtml(state, new URL("https://host/a/en/embed/"), 640)?.split('"')[1] ?? "");
   assert.equal(address.pathname, "/a/en/embed/");
-  assert.deepEqual(decode(address.hash), { name: "shared", state: { text } });
+  assert.deepEqual(decode(address.hash), { name: "shared", state });
 });

@@ -6,7 +6,8 @@ use super::{
 };
 use crate::ui::{list::each, spans::with_code};
 use fencelab::{explore::FaultKind, wording::Lang};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de::Error};
+use std::ops::Not;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -22,16 +23,40 @@ pub struct Start {
     pub only_clients_fail: bool,
 }
 
-/// Its JSON has the options of `explore` in JavaScript.
-#[derive(Clone, PartialEq, Debug, Serialize)]
-#[serde(rename_all = "camelCase")]
+/// Its JSON has the options of `explore` in JavaScript, without most defaults. Links have the same JSON
+/// (web/loader/link/assumptions.ts).
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
 pub struct Assumptions {
+    /// No pause outlasts a lease.
+    #[serde(skip_serializing_if = "Not::not")]
     pub short_pauses: bool,
+    #[serde(skip_serializing_if = "Clone::clone")]
     clocks_agree: bool,
+    #[serde(skip_serializing_if = "Clone::clone")]
     in_order: bool,
     faults: u8,
-    #[serde(rename = "faultKinds", skip_serializing_if = "Vec::is_empty")]
+    #[serde(
+        rename = "faultKinds",
+        skip_serializing_if = "are_all",
+        deserialize_with = "read_kinds"
+    )]
     kinds: Vec<FaultKind>,
+}
+
+fn are_all(kinds: &[FaultKind]) -> bool {
+    kinds == FaultKind::ALL
+}
+
+fn read_kinds<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<FaultKind>, D::Error> {
+    let names = Vec::<String>::deserialize(from)?;
+    names.iter().map(|name| name.parse().map_err(D::Error::custom)).collect()
+}
+
+impl Default for Assumptions {
+    fn default() -> Self {
+        Start::default().into()
+    }
 }
 
 impl From<Start> for Assumptions {
@@ -46,42 +71,88 @@ impl From<Start> for Assumptions {
 
 impl Assumptions {
     /// Without any kind of fault, there are none.
-    pub fn to_explore(&self) -> Self {
-        let faults = if self.kinds.is_empty() { 0 } else { self.faults };
-        Self { faults, ..self.clone() }
+    pub(super) fn to_explore(&self) -> Self {
+        if self.kinds.is_empty() {
+            return Self { faults: 0, kinds: FaultKind::ALL.to_vec(), ..self.clone() };
+        }
+        self.clone()
     }
 
-    /// What limits a proof most.
-    fn summary(&self, lang: Lang) -> [String; 2] {
-        let faults = if self.kinds.is_empty() { 0 } else { self.faults };
-        [words::pauses(self.short_pauses, lang), words::extra_faults(faults, lang)]
+    /// What limits a proof most, and the switches that are rarely moved, if they are.
+    fn summary(&self, lang: Lang) -> Vec<String> {
+        let faults = self.to_explore().faults;
+        let mut parts =
+            vec![words::pauses(self.short_pauses, lang), words::extra_faults(faults, lang)];
+        if self.short_pauses && !self.clocks_agree {
+            parts.push(words(lang).clocks_differ.to_owned());
+        }
+        if !self.in_order {
+            parts.push(words(lang).out_of_order.to_owned());
+        }
+        parts
     }
 }
 
-/// The assumptions, and the way to change them.
-pub struct Switches {
+/// The assumptions, and the way to change them. The explorer's host keeps them, so they outlast a closed answer.
+#[derive(Clone, PartialEq)]
+pub struct Assumed {
     pub now: Assumptions,
+    /// What the text comes with.
+    start: Start,
+    change: Callback<Assumptions>,
+}
+
+impl Assumed {
+    /// Takes back what the reader has switched.
+    pub fn reset(&self) {
+        self.change.emit(self.start.into());
+    }
+
+    /// What a link has to carry. A reader may get another `start`, so only plain defaults go without saying.
+    pub fn for_link(&self) -> Option<Assumptions> {
+        let is_plain = self.start == Start::default() && self.now == Assumptions::default();
+        (!is_plain).then(|| self.now.clone())
+    }
+}
+
+/// What a link has brought or the reader has switched stays, until the text comes with another `start`.
+#[hook]
+pub fn use_assumptions(start: Start, linked: Option<Assumptions>) -> Assumed {
+    let redraw = use_force_update();
+    let kept = use_mut_ref(|| (start, linked.unwrap_or_else(|| start.into())));
+    if kept.borrow().0 != start {
+        kept.replace((start, start.into()));
+    }
+    let now = kept.borrow().1.clone();
+    let change = use_callback((), move |assumptions, ()| {
+        kept.borrow_mut().1 = assumptions;
+        redraw.force_update();
+    });
+    Assumed { now, start, change }
+}
+
+/// The assumptions as an open answer shows them.
+pub struct Switches {
+    now: Assumptions,
     /// Says so when the page has changed them, and not the reader.
     pub notice: String,
     change: Callback<Assumptions>,
 }
 
-/// What the reader has switched stays, until the text comes with another `start`.
 #[hook]
-pub fn use_assumptions(start: Start, lang: Lang) -> Switches {
-    let redraw = use_force_update();
-    let kept = use_mut_ref(|| (start, Assumptions::from(start), String::new()));
-    let (last_start, before, _) = kept.borrow().clone();
-    if start != last_start {
-        let now = Assumptions::from(start);
-        let mut changed = now.summary(lang).to_vec();
+pub fn use_switches(assumed: &Assumed, lang: Lang) -> Switches {
+    let now = assumed.now.clone();
+    let seen = use_mut_ref(|| (now.clone(), String::new()));
+    let before = seen.borrow().0.clone();
+    if before != now {
+        let mut changed = now.summary(lang);
         changed.retain(|part| !before.summary(lang).contains(part));
-        kept.replace((start, now, words::reassumed(&changed, lang)));
+        seen.replace((now.clone(), words::reassumed(&changed, lang)));
     }
-    let (_, now, notice) = kept.borrow().clone();
-    let change = Callback::from(move |assumptions| {
-        kept.replace((start, assumptions, String::new()));
-        redraw.force_update();
+    let notice = seen.borrow().1.clone();
+    let change = assumed.change.reform(move |assumptions: Assumptions| {
+        seen.replace((assumptions.clone(), String::new()));
+        assumptions
     });
     Switches { now, notice, change }
 }
@@ -145,4 +216,43 @@ fn faults(switches: &Switches, lang: Lang) -> Html {
         Assumptions { faults: u8::try_from(place).unwrap_or(0), ..now.clone() }
     });
     html! { <label>{ words(lang).besides }<span><select {key} {onchange}>{ options }</select></span></label> }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use serde_json::{Value, json};
+
+    fn in_link(start: Start, now: &Assumptions) -> Value {
+        json!(Assumed { now: now.clone(), start, change: Callback::noop() }.for_link())
+    }
+
+    #[test]
+    fn a_link_carries_each_switch() {
+        for expected in [
+            json!({ "shortPauses": true, "faults": 0 }),
+            json!({ "shortPauses": true, "clocksAgree": false, "faults": 0 }),
+            json!({ "inOrder": false, "faults": 0 }),
+            json!({ "faults": 2 }),
+            json!({ "faults": 1, "faultKinds": ["reply-lost", "failover"] }),
+            json!({ "faults": 1, "faultKinds": [] }),
+        ] {
+            let opened = serde_json::from_value(expected.clone()).expect("assumptions");
+            assert_eq!(in_link(Start::default(), &opened), expected);
+        }
+    }
+
+    #[test]
+    fn a_link_names_the_defaults_only_if_its_text_comes_with_others() {
+        let defaults = Assumptions::default();
+        assert_eq!(in_link(Start::default(), &defaults), Value::Null);
+        let of_case = Start { faults: 1, ..Start::default() };
+        assert_eq!(in_link(of_case, &defaults), json!({ "faults": 0 }));
+    }
+
+    #[test]
+    fn faults_of_no_kind_are_none() {
+        let no_kinds = Assumptions { faults: 2, kinds: Vec::new(), ..Assumptions::default() };
+        assert_eq!(no_kinds.to_explore(), Assumptions::default());
+    }
 }

@@ -1,7 +1,7 @@
 //! The explorer as an island below a figure. Its examples are figures of their own, and the page does the rest
 //! (web/loader/explore/explore.ts).
 
-use super::{Example, Explorer, Host, Request, Start};
+use super::{Assumptions, Example, Explorer, Host, Request, Start, use_assumptions};
 use crate::{
     figures::FigureProps,
     ui::{
@@ -28,12 +28,15 @@ pub struct ExplorerData {
     is_in_question: bool,
     /// The figure of the guess that it stands in.
     guess: Option<FigureProps>,
+    /// What the link of a shared frame assumes.
+    assumptions: Option<Assumptions>,
 }
 
 /// The explorer below a figure.
 #[component]
 pub fn ExplorerIsland(data: &ExplorerData) -> Html {
     let root = use_node_ref();
+    let assumed = use_assumptions(Start::default(), data.assumptions.clone());
     // The example, and whether the reader has chosen it. The answer's own needs no title.
     let shown = use_state_eq(|| None::<(Example, bool)>);
     let (setter, page) = (shown.setter(), root.clone());
@@ -52,7 +55,7 @@ pub fn ExplorerIsland(data: &ExplorerData) -> Html {
     let picture = shown.as_ref().map(|(example, has_title)| figure(data, example, *has_title));
     translatable(html! {
         <div ref={root}>
-            <Explorer lang={data.lang} {host} text={data.text.clone()} start={Start::default()}
+            <Explorer lang={data.lang} {host} text={data.text.clone()} {assumed}
                 names={data.names.clone().unwrap_or_default()} picture={picture.unwrap_or_default()} {request} />
         </div>
     })

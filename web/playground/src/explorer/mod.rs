@@ -10,13 +10,13 @@ mod overtaken;
 mod search;
 mod words;
 
-pub use assumptions::Start;
+pub use assumptions::{Assumed, Assumptions, Start, use_assumptions};
 pub use beside_figure::{ExplorerData, ExplorerIsland};
 
 pub use example::Example;
 
 use crate::ui::{list::each, spans::with_code, translatable::translatable};
-use assumptions::use_assumptions;
+use assumptions::use_switches;
 use explored::Change;
 use fencelab::wording::Lang;
 use search::{Progress, Question, Search, use_search};
@@ -54,8 +54,7 @@ pub struct ExplorerProps {
     pub lang: Lang,
     pub host: Host,
     pub text: AttrValue,
-    /// What is assumed, until the reader changes that.
-    pub start: Start,
+    pub assumed: Assumed,
     /// What the picture calls the names of the text.
     #[prop_or_default]
     pub names: Vec<(String, String)>,
@@ -74,16 +73,16 @@ pub struct ExplorerProps {
 #[component]
 pub fn Explorer(props: &ExplorerProps) -> Html {
     let ExplorerProps { lang, host, .. } = *props;
-    let assumptions = use_assumptions(props.start, lang);
+    let switches = use_switches(&props.assumed, lang);
     let is_table_open = use_state_eq(|| false);
     let taken_fix = use_state_eq(|| None::<Change>);
     let search = use_search(Question {
         text: props.text.clone(),
-        assumptions: assumptions.now.clone(),
+        assumptions: props.assumed.now.clone(),
         wants_fix: host != Host::Question,
         wants_table: *is_table_open,
     });
-    use_found(props, &search, assumptions.now.short_pauses);
+    use_found(props, &search, props.assumed.now.short_pauses);
     let more = search.explored.as_deref().map(|explored| {
         answer::view(&answer::AnswerView {
             props,
@@ -98,13 +97,13 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
         <section class="fl-explored" aria-label={words(lang).title} tabindex="-1">
             <button type="button" class="fl-explored-close" aria-label={words(lang).close} onclick={on_close}>{ "✕" }</button>
             <p class="fl-tried" role="status" tabindex="-1" data-answer={look} aria-busy={search.is_waiting.then_some("true")}>{ said }</p>
-            <p class="fl-reassumed" role="status">{ assumptions.notice.clone() }</p>
+            <p class="fl-reassumed" role="status">{ switches.notice.clone() }</p>
             <div class="fl-tried-more" inert={!search.is_about_text}>
                 <p class="fl-changes" hidden={props.caveat.is_empty()}>{ props.caveat }</p>
                 <div class="fl-example">{ props.picture.clone() }</div>
                 <div>{ more }</div>
             </div>
-            { assumptions::view(&assumptions, search.explored.as_deref(), lang) }
+            { assumptions::view(&switches, search.explored.as_deref(), lang) }
         </section>
     })
 }

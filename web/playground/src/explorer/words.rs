@@ -35,6 +35,8 @@ fencelab_lesson::texts! {
         assume = { zh: "假定", en: "Assume that" },
         clocks_agree = { zh: "时钟一致", en: "clocks agree" },
         in_order = { zh: "消息按顺序到达", en: "messages arrive in order" },
+        clocks_differ = { zh: "时钟可以不一致", en: "clocks may differ" },
+        out_of_order = { zh: "消息可以乱序", en: "messages in any order" },
         besides = { zh: "额外故障：", en: "Extra faults:" },
         kinds_of_fault = { zh: "故障的种类", en: "Kinds of fault" },
         shortest_wrong = { zh: "会出错的最短顺序", en: "The shortest order that goes wrong" },

@@ -101,6 +101,9 @@ pub struct SharedState {
     pub pinned: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<Ms>,
+    /// What "Try every order" assumes, as the options of `explore`.
+    #[serde(with = "preserve", skip_serializing_if = "JsValue::is_undefined")]
+    pub assumptions: JsValue,
 }
 
 /// Asks for a link, a snippet or a file.

@@ -14,7 +14,7 @@ use fencelab_diagram::{
     story::is_one_run,
     words::words,
 };
-use fencelab_lesson::record::{Store, key};
+use fencelab_lesson::record::{KeptText, key};
 use yew::prelude::*;
 
 pub(super) fn view(
@@ -79,7 +79,8 @@ fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
     let open = |text| PageEvent::Open(text).on_click(root);
     let key = key::edit(&props.lesson, &props.name);
     let on_explore = PageEvent::Explore(figure.text().to_owned()).on_click(root);
-    let has_own = !still && Area::Browser.load(&key).is_some_and(|own| own != figure.text());
+    let last_version = KeptText::load(&Area::Browser, &key).last_version();
+    let has_own = !still && last_version.is_some_and(|own| own != figure.text());
     let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
     let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
     let leave = html! {

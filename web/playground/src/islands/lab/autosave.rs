@@ -67,6 +67,8 @@ pub struct Autosave {
     original: Rc<str>,
     writer: Rc<RefCell<DraftWriter>>,
     last: RefCell<LastSave>,
+    /// The reader's version of a figure when the editor was opened or last reset. It stays while the page's text is shown.
+    version_to_keep: RefCell<Option<String>>,
     /// Whether a button, such as a fix, has written the text, and the reader hasn't typed since.
     is_from_button: Cell<bool>,
 }
@@ -82,6 +84,11 @@ impl Autosave {
     /// The storage key of the text, if it has one.
     pub fn key(&self) -> Option<String> {
         matches!(self.home, Home::Tab | Home::Lesson | Home::Figure).then(|| self.key.clone())
+    }
+
+    /// The reader's stored version of a figure.
+    pub fn last_version(&self) -> Option<String> {
+        KeptText::load(&Area::Browser, &self.key()?).last_version()
     }
 
     pub fn is_saved(&self) -> bool {
@@ -103,7 +110,10 @@ impl Autosave {
                     writer.keep_draft();
                 }
             }
-            Action::Reset => self.open(&self.original),
+            Action::Reset => {
+                self.version_to_keep.replace(self.last_version());
+                self.open(&self.original);
+            }
             Action::TakeExample => self.writer.borrow_mut().park(),
             _ => {}
         }
@@ -137,9 +147,9 @@ impl Autosave {
                 let is_old_kept = put_both_away(LabPage::Timeline, &old);
                 let is_draft = save_draft();
                 let replaced = kept.replaced.filter(|_| self.home == Home::Lesson);
-                is_old_kept
-                    && is_draft
-                    && KeptText { replaced, ..kept }.save(&Area::Browser, &self.key)
+                let version_to_keep = self.version_to_keep.borrow().clone();
+                let kept = KeptText { replaced, ..kept }.keeping(version_to_keep);
+                is_old_kept && is_draft && kept.save(&Area::Browser, &self.key)
             }
         };
         store_waiting() && (is_saved || !is_changed)
@@ -163,8 +173,10 @@ pub fn use_autosave(props: &LabProps, model: &UseReducerHandle<Model>) -> Rc<Aut
             original: model.original.clone(),
             writer,
             last: RefCell::new(LastSave::of(model, store_waiting())),
+            version_to_keep: RefCell::default(),
             is_from_button: Cell::new(false),
         };
+        autosave.version_to_keep.replace(autosave.last_version());
         autosave.open(&model.text);
         autosave
     });

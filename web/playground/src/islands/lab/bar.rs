@@ -26,8 +26,10 @@ fn opener(parts: &LabView) -> Option<Html> {
     let is_own = *model.text != *model.original && !has_only_numbers;
     let context = parts.context.clone();
     let autosave = parts.autosave.clone();
+    let assumed = parts.assumed.clone();
     let on_open = Callback::from(move |entry: ShelfEntry| {
         context.tell(Action::Explore(false));
+        assumed.reset();
         autosave.open(&entry.text);
         context.tell(Action::Open(entry.text));
         if entry.anchor.starts_with("case=") {

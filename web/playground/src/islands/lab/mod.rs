@@ -28,7 +28,7 @@ pub use share::{Given, Opened};
 
 use crate::{
     editor::Editor,
-    explorer::Start,
+    explorer::{Assumed, Start, use_assumptions},
     surface::{
         Surface, use_surface,
         viewport::{WIDTH, use_view},
@@ -91,6 +91,7 @@ struct LabView<'a> {
     autosave: &'a Rc<Autosave>,
     /// The case that the text comes from.
     case: Option<Recognised<'a>>,
+    assumed: Assumed,
     verdicts: &'a Surface,
 }
 
@@ -111,12 +112,12 @@ impl LabView<'_> {
         let setter = self.screen.setter();
         Callback::from(move |_| setter.set(screen))
     }
+}
 
-    /// What "Try every order" assumes at first.
-    fn start(&self) -> Start {
-        let of_case = self.case.as_ref().map(|case| case.design.start);
-        of_case.unwrap_or(Start { short_pauses: self.props.short_pauses, ..Start::default() })
-    }
+/// What "Try every order" assumes for a text, unless its link or the reader says otherwise.
+fn start(props: &LabProps, case: Option<&Recognised<'_>>) -> Start {
+    let of_case = case.map(|case| case.design.start);
+    of_case.unwrap_or(Start { short_pauses: props.short_pauses, ..Start::default() })
 }
 
 /// The lab.
@@ -147,7 +148,8 @@ pub fn LabIsland(props: &LabProps) -> Html {
     cases::use_answer(case.as_ref(), context);
     use_panel_of_case(case.as_ref().map(|it| it.case.title.clone()), &screen);
     share::use_given(&props.given, &model);
-    share::use_changes(&root, &props.name, &model);
+    let assumed = use_assumptions(start(props, case.as_ref()), props.assumptions.clone());
+    share::use_changes(&root, &props.name, &model, assumed.for_link());
     let (outcome, impact) = head::outcome(&model, context);
     let said = use_said(&outcome);
     use_still_page(&figure);
@@ -164,6 +166,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
         editor: &editor,
         autosave: &autosave,
         case,
+        assumed,
         verdicts: &verdicts,
     };
     let picture = html! {

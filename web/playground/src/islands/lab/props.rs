@@ -5,7 +5,7 @@ use super::{
     figure_editor::figure_story::EditedFigure,
     share::{Given, Opened},
 };
-use crate::ui::props::language_tag;
+use crate::{explorer::Assumptions, ui::props::language_tag};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -41,6 +41,9 @@ pub struct LabProps {
     /// Whether "Try every order" assumes that no pause outlasts a lease, as a level's program may need.
     #[serde(default, skip_serializing)]
     pub short_pauses: bool,
+    /// What the sender of a link has assumed for "Try every order".
+    #[serde(skip_serializing)]
+    pub assumptions: Option<Assumptions>,
     /// Whether to render static HTML, without working controls.
     #[serde(skip)]
     pub still: bool,
@@ -61,6 +64,7 @@ impl LabProps {
             syntax: None,
             cases: None,
             short_pauses: false,
+            assumptions: None,
             still: false,
         }
     }

@@ -65,7 +65,7 @@ fn answer(parts: &LabView) -> Html {
     let text = model.settled_text().to_owned();
     let points_to_cases = parts.props.cases.is_some() && parts.case.is_none();
     let caveat = caveat(model, context);
-    html! { <Explorer lang={context.lang} host={Host::Lab} {text} start={parts.start()} {points_to_cases} {caveat} {request} /> }
+    html! { <Explorer lang={context.lang} host={Host::Lab} {text} assumed={parts.assumed.clone()} {points_to_cases} {caveat} {request} /> }
 }
 
 /// What a safe answer leaves to the reader.

@@ -14,7 +14,6 @@ use crate::ui::{
     events::{FigureState, PageEvent},
     list::each,
     note::unsaved_warning,
-    storage::Area,
 };
 use fencelab::{
     edit::drag::{Handle, HandleKind},
@@ -24,7 +23,6 @@ use fencelab::{
     verdict::Impact,
 };
 use fencelab_diagram::story::{HandleId, Story, names_with_articles};
-use fencelab_lesson::record::Store;
 use figure_story::EditedFigure;
 use yew::prelude::*;
 
@@ -61,7 +59,7 @@ pub(super) fn view(
             </div>
             <div class="fl-lab-foot">
                 { menu::add_button(parts) }
-                { back_button(parts) }
+                { back_buttons(parts) }
                 { parts.button("reset", fencelab_diagram::words::words(context.lang).reset, is_changed.then_some(Action::Reset)) }
                 <button type="button" name="done" onclick={close(parts, figure, root)}>{ words.done }</button>
             </div>
@@ -87,19 +85,17 @@ fn verdict(
     head::view(parts, &sentence, impact)
 }
 
-/// Undo or, before the first change, the reader's last version, which that change will replace.
-fn back_button(parts: &LabView) -> Html {
+/// Undo, and the reader's last version while the editor shows another text. The next change will replace that version.
+fn back_buttons(parts: &LabView) -> Html {
     let LabView { model, context, .. } = *parts;
-    let key = parts.autosave.key().filter(|_| !model.can_undo() && model.drag.is_none());
-    match key.and_then(|key| Area::Browser.load(&key)).filter(|own| *own != model.text) {
-        Some(own) => parts.button(
-            "own",
-            fencelab_diagram::words::words(context.lang).own,
-            Some(Action::Follow(own)),
-        ),
-        None => {
-            parts.button("undo", context.words().undo, model.can_undo().then_some(Action::Undo))
-        }
+    let own = parts.autosave.last_version().filter(|own| own != model.settled_text());
+    let offers_undo = model.can_undo() || own.is_none();
+    let own_label = fencelab_diagram::words::words(context.lang).own;
+    html! {
+        <>
+            if offers_undo { { parts.button("undo", context.words().undo, model.can_undo().then_some(Action::Undo)) } }
+            if let Some(own) = own { { parts.button("own", own_label, Some(Action::Follow(own))) } }
+        </>
     }
 }
 

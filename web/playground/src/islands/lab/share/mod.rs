@@ -3,10 +3,14 @@
 mod slider_mark;
 
 use super::{LabView, action::Action, model::Model};
-use crate::ui::{
-    events::{ExportRequest, PageEvent, SharedState},
-    menu::drop_down,
-    share::buttons,
+use crate::{
+    explorer::Assumptions,
+    ui::{
+        events::{ExportRequest, PageEvent, SharedState},
+        menu::drop_down,
+        props::to_object,
+        share::buttons,
+    },
 };
 use fencelab::{program::Instruction, time::Ms, wording};
 use fencelab_diagram::story::one_run_comment;
@@ -59,14 +63,19 @@ pub fn use_given(given: &Option<Given>, model: &UseReducerHandle<Model>) {
 
 /// Notifies the page of each change; of a drag, when it ends.
 #[hook]
-pub fn use_changes(root: &NodeRef, name: &str, model: &UseReducerHandle<Model>) {
+pub fn use_changes(
+    root: &NodeRef,
+    name: &str,
+    model: &UseReducerHandle<Model>,
+    assumptions: Option<Assumptions>,
+) {
     let (root, name, now) = (root.clone(), name.to_owned(), model.clone());
     let pinned = model.pinned.as_ref().map(|pinned| pinned.story.source().text().to_owned());
     let stand = model.stand.filter(|_| !model.is_playing());
-    let state = (model.text.clone(), pinned, stand, model.drag.is_none());
-    use_effect_with(state, move |(.., settled)| {
+    let state = (model.text.clone(), pinned, stand, assumptions, model.drag.is_none());
+    use_effect_with(state, move |(.., assumptions, settled)| {
         if *settled {
-            PageEvent::LabChange(shared_state(&name, &now)).send_from(&root);
+            PageEvent::LabChange(shared_state(&name, &now, assumptions.as_ref())).send_from(&root);
         }
     });
 }
@@ -76,15 +85,22 @@ pub(super) fn menu(parts: &LabView) -> Html {
     let name = parts.props.name.clone();
     let model = parts.model.clone();
     let lang = parts.context.lang;
-    let request = move |format| export_request(format, &name, &model, lang);
+    let assumptions = parts.assumed.for_link();
+    let request = move |format| {
+        export_request(format, shared_state(&name, &model, assumptions.as_ref()), &model, lang)
+    };
     let words = parts.context.words();
     let buttons = (!parts.props.still).then(|| buttons(&words.formats, Box::new(request)));
     let note = html! { <p hidden={parts.model.example.is_none()}>{ words.shares_example }</p> };
     drop_down(words.share, html! { <>{ note }{ buttons.unwrap_or_default() }</> })
 }
 
-fn export_request(format: String, name: &str, model: &Model, lang: wording::Lang) -> ExportRequest {
-    let mut state = shared_state(name, model);
+fn export_request(
+    format: String,
+    mut state: SharedState,
+    model: &Model,
+    lang: wording::Lang,
+) -> ExportRequest {
     if !model.is_current() {
         return ExportRequest { state, format, ..ExportRequest::default() };
     }
@@ -122,12 +138,13 @@ fn lines(model: &Model, lang: wording::Lang) -> String {
     lines
 }
 
-fn shared_state(name: &str, model: &Model) -> SharedState {
+fn shared_state(name: &str, model: &Model, assumptions: Option<&Assumptions>) -> SharedState {
     SharedState {
         name: name.to_owned(),
         text: model.text.clone(),
         pinned: model.pinned.as_ref().map(|pinned| pinned.story.source().text().to_owned()),
         at: model.stand.map(|stand| stand.at),
+        assumptions: assumptions.map(to_object).unwrap_or_default(),
     }
 }
 
