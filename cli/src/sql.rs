@@ -7,7 +7,7 @@ use crate::{Answer, UNREADABLE, explore, files};
 use annotate_snippets::{Level, Origin, Renderer};
 use fencelab::{say, wording::Lang};
 use fencelab_sql::{
-    DoubtKind, EventKind, Exercise, Mistake, Report, Script, Settings, Sqlite, json,
+    EventKind, Exercise, Mistake, Report, Script, Settings, Sqlite, json,
     server::NoReport,
     wording::{self, Summary},
 };
@@ -145,10 +145,9 @@ impl<'s> Checker<'s> {
 impl Checked {
     fn needs_server(&self) -> bool {
         match self {
-            Self::Report(report) => report
-                .doubt
-                .as_ref()
-                .is_some_and(|doubt| !matches!(doubt.kind, DoubtKind::NeverExpired { .. })),
+            Self::Report(report) => {
+                report.doubt.as_ref().is_some_and(|doubt| doubt.kind.server_could_settle())
+            }
             Self::Mistake(mistake) => mistake.all().any(Mistake::is_dialect),
             Self::Refusal(_) => false,
         }

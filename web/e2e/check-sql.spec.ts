@@ -156,6 +156,15 @@ test("an example opens with a click, and never replaces the reader's own script"
   await expect(field(page)).toHaveValue(PRICE);
 });
 
+test("the verdict names a deadlock, and a query that decides nothing needs no server", async ({ page }) => {
+  await page.goto("/en/lab/sql/");
+  await check(page, read("../defaults/opposite-transfers.sql"), "safe");
+  await expect(verdict(page)).toContainText("can deadlock");
+  await check(page, read("../defaults/count-in-code.refused.sql"), "unproved");
+  await expect(page.locator(".sql-verdict")).toContainText("SELECT 1 WHERE :n");
+  await expect(offer(page)).toHaveCount(0);
+});
+
 test("what SQLite can't decide comes with its file, and the command for a server", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.goto("/en/lab/sql/");

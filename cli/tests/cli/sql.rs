@@ -67,6 +67,21 @@ fn without_a_server_no_verdict_contradicts_one() {
 }
 
 #[test]
+fn a_script_that_was_not_really_checked_does_not_exit_with_0() {
+    for (name, expected) in [
+        ("never-colon.broken", 1),
+        ("never-with-words.broken", 1),
+        ("count-in-code.refused", 4),
+        ("unmarked-lease.refused", 4),
+    ] {
+        let (status, out, _) =
+            fencelab(&["explore", &format!("{CASES}/../defaults/{name}.sql")], "");
+        assert_eq!(status, Some(expected), "{out}");
+        assert!(!out.contains("--on"), "a server wouldn't help: {out}");
+    }
+}
+
+#[test]
 fn every_answer_to_a_challenge_gets_its_labelled_result() {
     for (path, name) in labelled("challenges") {
         let (_, out, err) = fencelab(&["grade", &name[0], &path], "");

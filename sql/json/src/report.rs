@@ -84,8 +84,18 @@ pub struct Doubt {
 }
 
 impl Doubt {
-    /// The code for a lease that no order has let expire. Unlike other doubts, a server wouldn't settle it.
+    /// The code for a lease that no order has let expire.
     pub const NEVER_EXPIRED: &str = "never-expired";
+    /// The code for a query whose result decides nothing.
+    pub const UNUSED_RESULT: &str = "unused-result";
+    /// The code for a script that doesn't hold if one of its lines is the lease that it seems to be.
+    pub const UNMARKED_LEASE: &str = "unmarked-lease";
+
+    /// Whether a server could settle a doubt with this code. Otherwise, the script has to change.
+    #[must_use]
+    pub fn server_could_settle(code: &str) -> bool {
+        ![Self::NEVER_EXPIRED, Self::UNUSED_RESULT, Self::UNMARKED_LEASE].contains(&code)
+    }
 }
 
 /// A limit that the search has reached.

@@ -73,19 +73,29 @@ fn is_in_word(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
+/// A comment that begins with `#` or `/*`, and so counts as space.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct SkippedComment {
+    /// The line on which it begins.
+    pub line: u32,
+    /// With its signs.
+    pub text: String,
+}
+
 /// Reads one token after the other.
 pub struct Lexer<'t> {
     rest: &'t [char],
     line: u32,
     dialect: Option<Dialect>,
     mysql: dialect::MysqlState,
+    skipped: Vec<SkippedComment>,
 }
 
 impl<'t> Lexer<'t> {
     /// A lexer for a text whose first line has this number. With a dialect, it also reads what only its servers do.
     #[must_use]
     pub fn new(dialect: Option<Dialect>, rest: &'t [char], line: u32) -> Self {
-        Self { rest, line, dialect, mysql: dialect::MysqlState::default() }
+        Self { rest, line, dialect, mysql: dialect::MysqlState::default(), skipped: Vec::new() }
     }
 
     /// What hasn't been read yet.
@@ -104,6 +114,11 @@ impl<'t> Lexer<'t> {
     #[must_use]
     pub fn taken_since<'b>(&self, before: &'b [char]) -> &'b [char] {
         &before[..before.len() - self.rest.len()]
+    }
+
+    /// The comments that [`Self::skip_space`] has skipped since the last call.
+    pub fn take_skipped(&mut self) -> Vec<SkippedComment> {
+        std::mem::take(&mut self.skipped)
     }
 
     fn sees(&self, text: &str) -> bool {
@@ -150,7 +165,12 @@ impl<'t> Lexer<'t> {
             }
             let has_hash_comments = self.dialect != Some(Dialect::Postgresql);
             let is_hint = self.dialect.is_some() && self.sees("/*+");
-            if self.sees("```") || has_hash_comments && self.sees("#") && !self.sees("#{") {
+            let start = self.rest;
+            if self.sees("```") {
+                self.take_while(|next| next != '\n');
+                continue;
+            }
+            if has_hash_comments && self.sees("#") && !self.sees("#{") {
                 self.take_while(|next| next != '\n');
             } else if !is_hint && self.eat("/*") {
                 while !self.eat("*/") {
@@ -159,6 +179,8 @@ impl<'t> Lexer<'t> {
             } else {
                 return Ok(self.rest.len() < before);
             }
+            let text = self.taken_since(start).iter().collect();
+            self.skipped.push(SkippedComment { line, text });
         }
     }
 

@@ -3,6 +3,7 @@
 use super::{
     compile::compile,
     contents::Contents,
+    crossed_locks::crossed_locks,
     database::Database,
     list::inspect,
     model::{Trouble, Violation, WRONG, Workers},
@@ -28,7 +29,7 @@ use crate::{
     },
     script::{
         file::{Exercise, Lock, Script},
-        mistake::Mistake,
+        mistake::{Mistake, Problem},
     },
 };
 use fencelab::explore::{Answer, search::search};
@@ -53,9 +54,12 @@ pub fn check(
     let mut report = Report::new(exercise, settings);
     match check_all_data(&mut report, database, exercise, answer) {
         Ok(()) => Ok(report),
-        Err(Halt::Limit(limit, line)) => {
-            Ok(Report { limit: Some((limit, line)), doubt: None, ..report })
-        }
+        Err(Halt::Limit(limit, line)) => Ok(Report {
+            answer: Answer::Stopped,
+            limit: Some((limit, line)),
+            doubt: None,
+            ..report
+        }),
         Err(Halt::Mistake(mut mistake)) => {
             mistake.is_in_exercise &= answer.is_some();
             Err(mistake)
@@ -124,6 +128,16 @@ fn check_all_data(
         }
     }
     report.answer = if report.doubt.is_some() { Answer::NothingToBreak } else { Answer::Safe };
+
+    if let Some(marked) = report.marked_reading(exercise) {
+        database.load(&empty)?;
+        match check(database, &marked, None, report.settings) {
+            Ok(marked) => report.note_marked_reading(marked),
+            // A script that needs the lock service's `:token` has no such reading.
+            Err(mistake) if mistake.problem == Problem::TokenWithoutService => {}
+            Err(mistake) => return Err(mistake.into()),
+        }
+    }
     Ok(())
 }
 
@@ -150,6 +164,11 @@ fn check_data(
                 &changing_lines,
                 is_answer,
             )?;
+            let may_overlap = report.lock != Lock::Service || !report.settings.short_pauses;
+            if may_overlap && report.doubt.is_none() && report.untried_deadlock_line.is_some() {
+                // The verdict stands, even if these further runs reach a limit.
+                report.crossed_locks = crossed_locks(&mut model.runner).unwrap_or_default();
+            }
         }
         return Ok(());
     };

@@ -5,6 +5,7 @@ pub(crate) mod check;
 mod column;
 mod compile;
 mod contents;
+mod crossed_locks;
 pub(crate) mod database;
 pub(crate) mod in_turn;
 mod list;

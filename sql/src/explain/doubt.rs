@@ -80,6 +80,12 @@ pub enum DoubtKind {
         /// Some statement reads our clock.
         reads_clock: bool,
     },
+    /// No statement uses what a query returns, such as this column, and the query can't stop its worker.
+    UnusedResult(Option<String>),
+    /// A line seems to take a lease, and with `-- takes the lock` there, the script doesn't hold.
+    UnmarkedLease,
+    /// On a server, a worker has succeeded, and its connection still holds a named lock.
+    NeverReleased,
 }
 
 /// What keeps us from seeing or restoring a table's rows.
@@ -115,6 +121,9 @@ impl DoubtKind {
             Self::RealClock(_) => "real-clock",
             Self::HiddenRows(..) => "hidden-rows",
             Self::NeverExpired { .. } => fencelab_sql_json::Doubt::NEVER_EXPIRED,
+            Self::UnusedResult(_) => fencelab_sql_json::Doubt::UNUSED_RESULT,
+            Self::UnmarkedLease => fencelab_sql_json::Doubt::UNMARKED_LEASE,
+            Self::NeverReleased => "never-released",
             Self::ZeroRows => "zero-rows",
             Self::Misfit { .. } | Self::IgnoredError | Self::Overflow => "misfit",
             Self::Collation(..) | Self::TextOrder => "collation",
@@ -124,6 +133,12 @@ impl DoubtKind {
             Self::ServerDependent(_) => "server-dependent",
             Self::Unlisted(_) => "unlisted",
         }
+    }
+
+    /// Whether `--on` could lead to a verdict. Otherwise, the script has to change.
+    #[must_use]
+    pub fn server_could_settle(&self) -> bool {
+        fencelab_sql_json::Doubt::server_could_settle(self.code())
     }
 
     /// What the doubt is about, without lines and values. Two scripts have the same doubt if this is
@@ -157,6 +172,9 @@ impl DoubtKind {
             | Self::Collation(..)
             | Self::TextOrder
             | Self::Decimal
+            | Self::UnusedResult(_)
+            | Self::UnmarkedLease
+            | Self::NeverReleased
             | Self::MixedTypes => String::new(),
         };
         format!("{} {name}", self.code())

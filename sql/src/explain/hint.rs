@@ -1,11 +1,11 @@
 //! Finds what an author has to hear first: a comment that seems to be missing, or something that the
-//! rule allows and the author may not want. No hint changes a verdict.
+//! rule allows and the author may not want. No hint changes a verdict by itself.
 
 mod old_holder;
 mod timeout;
 mod unused;
 
-pub(super) use unused::unused_result;
+pub(super) use unused::{UnusedResult, unused_result};
 
 use super::{example::Example, place::Place};
 use crate::{
@@ -15,6 +15,7 @@ use crate::{
     },
     script::{columns::assignments, file::Lock, lex::Kind, value::TOKEN},
 };
+use std::ptr;
 
 /// The first point of an answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,6 +32,8 @@ pub enum Hint {
     NeverExpires(u32),
     /// This line seems to take a lease, and lacks `-- takes the lock`.
     UnmarkedGrant(u32),
+    /// This line seems to take a lease, and the script also holds with `-- takes the lock` there.
+    HoldsAsGrant(u32),
     /// With `-- no lock` and a clock, a lease that we don't recognise would go unchecked.
     AnyOrder,
     /// We've assumed a lock service, and the script uses no `:token`.
@@ -80,6 +83,7 @@ impl Hint {
             Self::UnusedResult { line, .. }
             | Self::NeverExpires(line)
             | Self::UnmarkedGrant(line)
+            | Self::HoldsAsGrant(line)
             | Self::IgnoredJobEnd(line)
             | Self::JobNeverEnded(line) => Some(*line),
             Self::ReaperOverwritten { reaper: place, .. }
@@ -144,17 +148,29 @@ fn mark_could_matter(engine: &dyn Engine, judge: &Judge) -> bool {
 }
 
 fn unmarked_grant(engine: &dyn Engine) -> Option<Hint> {
+    let first = *seeming_grants(engine).first()?;
+    Some(Hint::UnmarkedGrant(engine.exercise().script.statements[first].line()))
+}
+
+/// The first statement of each role that seems to take a lease, by its place in the script.
+pub(super) fn seeming_grants(engine: &dyn Engine) -> Vec<usize> {
+    let statements = &engine.exercise().script.statements;
+    let mut grants = Vec::new();
+    let mut decided_role = None;
     for (place, query) in engine.plan().queries.iter().enumerate() {
-        if query.statement.uses_value(TOKEN) {
-            return None;
+        if decided_role == Some(query.role) {
+            continue;
         }
-        if let Some(lease) = lease_of(engine, place)
+        if query.statement.uses_value(TOKEN) {
+            decided_role = Some(query.role);
+        } else if let Some(lease) = lease_of(engine, place)
             && (query.reads_clock || adds_to_compared_value(query, &lease.column))
         {
-            return Some(Hint::UnmarkedGrant(lease.line));
+            grants.extend(statements.iter().position(|own| ptr::eq(own, query.statement)));
+            decided_role = Some(query.role);
         }
     }
-    None
+    grants
 }
 
 /// `SET until = :time + 30 WHERE until < :time`, unlike a version or a balance.

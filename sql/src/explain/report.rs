@@ -4,7 +4,7 @@ use super::{
     damage::DamageKind,
     doubt::{Doubt, DoubtKind},
     example::Example,
-    hint::{Hint, hints, unused_result},
+    hint::{Hint, UnusedResult, hints, seeming_grants, unused_result},
     place::Place,
     turns::{Turns, turns},
 };
@@ -58,6 +58,12 @@ pub struct Report {
     pub idle_lines: BTreeSet<u32>,
     /// If it's safe without a server: the first line of a step that may meet a deadlock.
     pub untried_deadlock_line: Option<u32>,
+    /// If it's safe without a server: where the workers of a deadlock would wait for each other.
+    pub crossed_locks: Vec<Place>,
+    /// The places in the script of the statements that [seem to take a lease](Hint::UnmarkedGrant).
+    pub seeming_grants: Vec<usize>,
+    /// If it's not proved because of those: what comes of marking them.
+    pub marked_report: Option<Box<Report>>,
     /// What the author has to know before anything else, the most important first.
     pub hints: Vec<Hint>,
     /// What the workers end with in turns, unless it's broken or an answer to an exercise.
@@ -156,6 +162,9 @@ impl Report {
             result_never_changes: false,
             idle_lines: BTreeSet::new(),
             untried_deadlock_line: None,
+            crossed_locks: Vec::new(),
+            seeming_grants: Vec::new(),
+            marked_report: None,
             hints: Vec::new(),
             turns: None,
             has_polled: false,
@@ -199,9 +208,6 @@ impl Report {
         if self.example.is_none() {
             self.turns = Some(turns(engine, &judge.serials[0])?);
         }
-        if let Some(hint) = unused_result(engine.plan(), &self.rejecting_lines.no_row) {
-            self.hints.insert(0, hint);
-        }
         if let Some(example) = &mut self.example {
             if let Some(damage) = &mut example.damage
                 && damage.kind == DamageKind::Forbidden
@@ -221,8 +227,51 @@ impl Report {
                 self.hints.push(Hint::NeverExpires(line));
             }
         }
+        if let Some(unused) = unused_result(engine.plan(), &self.rejecting_lines) {
+            self.note_unused_result(unused);
+        }
         self.hints.extend(hints(engine, judge, probe, self.settings, self.example.as_ref()));
+        if self.hints.iter().any(|hint| matches!(hint, Hint::UnmarkedGrant(_))) {
+            self.seeming_grants = seeming_grants(engine);
+        }
         Ok(())
+    }
+
+    fn note_unused_result(&mut self, UnusedResult { line, column, is_locking }: UnusedResult) {
+        let would_pass =
+            self.example.is_none() && self.doubt.is_none() && self.answer != Answer::Broken;
+        if would_pass && !is_locking {
+            self.answer = Answer::NothingToBreak;
+            self.doubt = Some(DoubtKind::UnusedResult(column).at(line));
+        } else {
+            self.hints.insert(0, Hint::UnusedResult { line, column });
+        }
+    }
+
+    /// The file with its seeming leases marked as grants, if a pass depends on that reading too.
+    pub(crate) fn marked_reading(&self, exercise: &Exercise) -> Option<Exercise> {
+        let is_needed = self.answer == Answer::Safe && !self.seeming_grants.is_empty();
+        is_needed.then(|| exercise.with_grants(&self.seeming_grants))
+    }
+
+    /// Keeps a pass only if [that reading](Self::marked_reading) has passed too.
+    pub(crate) fn note_marked_reading(&mut self, marked: Self) {
+        let mut hints = self.hints.iter().enumerate();
+        let found = hints.find(|(_, hint)| matches!(hint, Hint::UnmarkedGrant(_)));
+        let Some((place, &Hint::UnmarkedGrant(line))) = found else { return };
+        match marked.answer {
+            Answer::Safe => self.hints[place] = Hint::HoldsAsGrant(line),
+            Answer::Stopped => {
+                self.answer = Answer::Stopped;
+                self.limit = marked.limit;
+            }
+            Answer::Broken | Answer::NothingToBreak => {
+                self.hints.remove(place);
+                self.answer = Answer::NothingToBreak;
+                self.doubt = Some(DoubtKind::UnmarkedLease.at(line));
+                self.marked_report = Some(Box::new(marked));
+            }
+        }
     }
 
     /// Notes what makes a safe answer say less than it seems to.

@@ -126,6 +126,7 @@ impl Exercise {
         };
         let mut script = Script::new(take(&mut parts.roles));
         parts.mistakes.append(&mut script.mistakes);
+        parts.mistakes.append(&mut parts.comment_mistakes);
         Self {
             setup: parts.setup,
             workers: parts.workers,
@@ -166,6 +167,7 @@ impl Exercise {
         if let Some(statement) = parts.roles.iter().find_map(|role| role.statements.first()) {
             parts.mistakes.push(Problem::ScriptInFurtherData.at(statement.line()));
         }
+        parts.mistakes.append(&mut parts.comment_mistakes);
         Mistake::any(parts.mistakes)?;
         let tables = self.setup.iter().filter(|statement| statement.purpose == Purpose::Schema);
         self.further.push(Self {
@@ -225,6 +227,16 @@ impl Exercise {
             return Self { lock: Lock::None, ..self };
         }
         Self { lock: Lock::Service, tokens: Some(tokens), ..self }
+    }
+
+    /// The same file, as if `-- takes the lock` stood after the script's statements at these places.
+    pub(crate) fn with_grants(&self, places: &[usize]) -> Self {
+        let mut exercise =
+            Self { lock: Lock::Statement, tokens: None, further: Vec::new(), ..self.clone() };
+        for &place in places {
+            exercise.script.statements[place].takes_lock = true;
+        }
+        exercise
     }
 
     pub(crate) fn has_lock_service(&self) -> bool {

@@ -7,7 +7,7 @@ use super::{
     mistake::{Mistake, Problem},
     value::Value,
 };
-use fencelab_sql_lexer::{Lexer, UnclosedComment, Unreadable, plain};
+use fencelab_sql_lexer::{Lexer, SkippedComment, UnclosedComment, Unreadable, plain};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Token {
@@ -94,6 +94,21 @@ pub(crate) fn tokens_in(
     text: &str,
     first_line: u32,
 ) -> (Vec<Token>, Vec<Mistake>) {
+    read_tokens(dialect, text, first_line, false)
+}
+
+/// The tokens of a whole file, with a comment also for each `# …` and `/* … */`. The text of those
+/// keeps their signs, so none of them is a special comment, but each can be a near miss.
+pub(crate) fn tokens_of_file(dialect: Option<Dialect>, text: &str) -> (Vec<Token>, Vec<Mistake>) {
+    read_tokens(dialect, text, 1, true)
+}
+
+fn read_tokens(
+    dialect: Option<Dialect>,
+    text: &str,
+    first_line: u32,
+    keeps_all_comments: bool,
+) -> (Vec<Token>, Vec<Mistake>) {
     let characters: Vec<char> = text.replace("\r\n", "\n").replace('\r', "\n").chars().collect();
     let mut lexer = Lexer::new(dialect, &characters, first_line);
     let mut tokens = Vec::new();
@@ -105,6 +120,11 @@ pub(crate) fn tokens_in(
             mistakes.push(mistake);
             true
         });
+        if keeps_all_comments {
+            for SkippedComment { line, text } in lexer.take_skipped() {
+                tokens.push(Token { kind: Kind::Comment, text, line, has_space_before: true });
+            }
+        }
         if lexer.rest().is_empty() {
             return (tokens, mistakes);
         }

@@ -127,6 +127,11 @@ pub(crate) enum Problem {
     VaryingResult(String),
     /// A comment that is almost this one.
     NearComment(&'static str),
+    /// No query stands below a `-- never`, or more of the script does.
+    UnclearNever,
+    /// A string that may be run calls this function of MySQL's named locks.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "a browser has no server"))]
+    LockInString(String),
 }
 
 impl Problem {
@@ -201,7 +206,9 @@ impl Mistake {
             | Problem::TokenWithoutLock
             | Problem::TokenWithoutService
             | Problem::HiddenValue(_) => "sql-value",
-            Problem::Unsupported(_) | Problem::OutsideDatabase(_) => "sql-unsupported",
+            Problem::Unsupported(_) | Problem::OutsideDatabase(_) | Problem::LockInString(_) => {
+                "sql-unsupported"
+            }
             Problem::WorkerLine
             | Problem::WorkerCount(_)
             | Problem::LateWorker
@@ -215,6 +222,7 @@ impl Mistake {
             | Problem::MissingJobEnd
             | Problem::VaryingResult(_)
             | Problem::NearComment(_)
+            | Problem::UnclearNever
             | Problem::ScriptInFurtherData => "sql-format",
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
             Problem::Other(_)
@@ -330,6 +338,12 @@ impl Mistake {
             Problem::NearComment(words) => say!(lang,
                 zh: "这条注释很像`-- {words}`，但不完全一样",
                 en: "this comment is almost `-- {words}`"),
+            Problem::UnclearNever => say!(lang,
+                zh: "看不出这个`-- never`禁止的是什么",
+                en: "it's unclear what this `-- never` forbids"),
+            Problem::LockInString(function) => say!(lang,
+                zh: "字符串里的`{function}`会用到你的应用真正在用的锁",
+                en: "`{function}` in a string would use your application's real lock"),
             Problem::VaryingResult(column) => say!(lang,
                 zh: "结果里的`{column}`每次运行都不一样",
                 en: "`{column}` in the result differs from run to run"),

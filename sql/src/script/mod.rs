@@ -7,6 +7,7 @@ pub(crate) mod ddl;
 mod definition;
 pub(crate) mod dump;
 pub(crate) mod file;
+mod heading;
 pub(crate) mod lex;
 pub(crate) mod locks;
 pub(crate) mod mistake;

@@ -7,7 +7,8 @@ use super::{
         is_comment, near_comment,
     },
     dump,
-    lex::{Dialect, Kind, Token, tokens_in},
+    heading::{Below, Lookalike, Meaning, below_each, is_bare_heading},
+    lex::{Dialect, Kind, Token, tokens_of_file},
     mistake::{Mistake, Problem, TEXT_BYTES_MAX},
     placeholder::suggest_names,
     statement::{Purpose, Statement},
@@ -25,6 +26,12 @@ enum Part {
     Script,
     Result,
     Never,
+}
+
+impl Part {
+    fn headed_by(word: &str) -> Self {
+        if word == NEVER { Self::Never } else { Self::Result }
+    }
 }
 
 /// Some `-- worker` lines, and the statements below them.
@@ -67,11 +74,15 @@ pub(crate) struct Parts {
     /// They count only if the script reads a clock. In a stored script without one, these comments
     /// are remarks.
     pub(crate) clock_mistakes: Vec<Mistake>,
+    /// Near misses of our comments. They don't count in an answer, whose remarks cost no score.
+    pub(crate) comment_mistakes: Vec<Mistake>,
     pub(crate) stray_job_end_line: Option<u32>,
     pub(crate) first_worker_line: Option<u32>,
     pub(crate) last_worker_line: u32,
     /// Of `-- result` or `-- never`.
     pub(crate) first_queries_line: Option<u32>,
+    /// Of the first `-- never`.
+    never_line: Option<u32>,
     /// A worker's line has a mistake, so some workers or values are missing.
     has_faulty_worker: bool,
     /// The line of the first worker that has a value `token`.
@@ -94,12 +105,13 @@ impl Parts {
             let mistakes = vec![Problem::TextTooLong.at(1)];
             return Self { mistakes, has_faulty_worker: true, ..Self::default() };
         }
-        let (tokens, mut mistakes) = tokens_in(dialect, text, 1);
+        let (tokens, mut mistakes) = tokens_of_file(dialect, text);
         suggest_names(&tokens, &mut mistakes);
         let mut parts = Self { mistakes, dialect, ..Self::default() };
         let mut follows_comment = false;
         let mut semicolon_line = None;
-        for mut token in tokens {
+        let all_below = below_each(&tokens);
+        for (mut token, below) in tokens.into_iter().zip(all_below) {
             token.has_space_before |= follows_comment;
             follows_comment = token.kind == Kind::Comment;
             if token.is(";") && dialect.is_some() && is_in_body(&parts.open_tokens) {
@@ -125,10 +137,16 @@ impl Parts {
                     parts.stray_job_end_line.get_or_insert(token.line);
                 }
             } else {
-                parts.add_comment(&token);
+                parts.add_comment(&token, below, semicolon_line);
             }
         }
         parts.end_statement();
+        if let Some(line) = parts.never_line
+            && parts.never.is_empty()
+            && parts.mistakes.is_empty()
+        {
+            parts.comment_mistakes.push(Problem::UnclearNever.at(line));
+        }
         parts.keep_lock_service();
         parts
     }
@@ -222,7 +240,7 @@ impl Parts {
         true
     }
 
-    fn add_comment(&mut self, comment: &Token) {
+    fn add_comment(&mut self, comment: &Token, below: Below, semicolon_line: Option<u32>) {
         if is_comment(&comment.text, NO_LOCK) {
             self.has_no_lock = true;
         } else if is_comment(comment.text.trim_end().trim_end_matches([':', '：']), RESULT) {
@@ -242,11 +260,34 @@ impl Parts {
             }
         } else if let Some(words) = near_comment(&comment.text, &[TAKES_LOCK]) {
             self.clock_mistakes.push(Problem::NearComment(words).at(comment.line));
-        } else if let Some(words) = near_comment(&comment.text, &[RESULT, NEVER, NO_LOCK, ZERO_ROWS])
-            // Without a server, stored scripts may have such a remark.
-            && self.dialect.is_some()
-        {
-            self.mistakes.push(Problem::NearComment(words).at(comment.line));
+        } else if let Some(words) = near_comment(&comment.text, &[NO_LOCK, ZERO_ROWS]) {
+            self.comment_mistakes.push(Problem::NearComment(words).at(comment.line));
+        } else if let Some(lookalike) = Lookalike::of(&comment.text) {
+            let follows_statement = semicolon_line == Some(comment.line);
+            match self.meaning_of(comment, lookalike, below, follows_statement) {
+                Meaning::Heading => {
+                    self.start_queries(Part::headed_by(lookalike.word), comment.line)
+                }
+                Meaning::Mistake(problem) => self.comment_mistakes.push(problem.at(comment.line)),
+                Meaning::Remark => {}
+            }
+        }
+    }
+
+    fn meaning_of(
+        &mut self,
+        comment: &Token,
+        lookalike: Lookalike,
+        below: Below,
+        follows_statement: bool,
+    ) -> Meaning {
+        let is_within_statement = !self.open_tokens.is_empty() && !is_bare_heading(&comment.text);
+        if is_within_statement || self.current == Part::headed_by(lookalike.word) {
+            return Meaning::Remark;
+        }
+        match self.current_statements().last().filter(|_| follows_statement) {
+            Some(statement) => lookalike.meaning_after(&statement.written, below),
+            None => lookalike.meaning(below),
         }
     }
 
@@ -254,6 +295,9 @@ impl Parts {
         self.end_statement();
         self.current = part;
         self.first_queries_line.get_or_insert(line);
+        if part == Part::Never {
+            self.never_line.get_or_insert(line);
+        }
     }
 
     fn add_workers(

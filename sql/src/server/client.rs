@@ -5,6 +5,7 @@ use super::{
     context::Context,
     gate::gated,
     lock_timeout::{restore_names, without_waits},
+    named_locks::first_taking_line,
     script::{needs_separate_commits, uses_session_state},
     session::{Reply, Session},
     text::{Casts, NOW_TYPE, with_row_count},
@@ -112,6 +113,10 @@ pub(super) struct Client<'c> {
     pub(super) timeout_lines: BTreeSet<u32>,
     /// It has taken values from the first of several rows there, in some try.
     pub(super) several_rows_line: Option<u32>,
+    /// Its first line that may take a named lock.
+    lock_line: Option<u32>,
+    /// The same, once it has reached the script's end with such a lock.
+    pub(super) unreleased_line: Option<u32>,
 }
 
 impl<'c> Client<'c> {
@@ -145,6 +150,8 @@ impl<'c> Client<'c> {
             is_past_timeout: false,
             timeout_lines: BTreeSet::new(),
             several_rows_line: None,
+            lock_line: first_taking_line(context.plan.queries_of_worker(worker)),
+            unreleased_line: None,
         };
         client.reset_session()?;
         Ok(client)
@@ -175,6 +182,14 @@ impl<'c> Client<'c> {
     pub(super) fn repeat_step(&mut self) {
         self.values = take(&mut self.values_before_step);
         self.start_step(self.step);
+    }
+
+    /// After the last step. A script can't say what a rejected worker releases, so only a success counts.
+    pub(super) fn note_unreleased_lock(&mut self) -> Result<(), Halt> {
+        if self.lock_line.is_some() && self.context.vendor.holds_named_lock(&self.session)? {
+            self.unreleased_line = self.lock_line;
+        }
+        Ok(())
     }
 
     /// Rolls back, and leaves the connection as a new one would be after the setup's settings.

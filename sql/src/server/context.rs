@@ -4,6 +4,7 @@ use super::{
     clocks::Clocks,
     definitions::Definitions,
     gate,
+    named_locks::LockNames,
     script::{self, has_own_commit, lines_to_race},
     text::{Casts, NOW_TYPE, Translator},
     vendor::{Vendor, vendor},
@@ -56,6 +57,7 @@ impl<'c> Context<'c> {
     pub(super) fn new(
         exercise: &'c Exercise,
         dialect: Dialect,
+        lock_names: Option<LockNames>,
         second: u64,
     ) -> Result<Self, Mistake> {
         let definitions = Definitions::of(exercise, dialect);
@@ -82,7 +84,11 @@ impl<'c> Context<'c> {
         Ok(Self {
             exercise,
             vendor: vendor(dialect),
-            translator: Translator { dialect, sets_clock: has_clock && clock.is_some() },
+            translator: Translator {
+                dialect,
+                sets_clock: has_clock && clock.is_some(),
+                lock_names,
+            },
             start,
             clock,
             has_timed_setup,

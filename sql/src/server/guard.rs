@@ -193,7 +193,7 @@ mod tests {
         let text = format!("{setup};\n-- worker A, B\nUPDATE t SET role = 1;");
         let exercise = Exercise::read_in(Some(dialect), &text);
         assert_eq!(exercise.mistakes, [], "{setup}");
-        let context = Context::new(&exercise, dialect, 0).expect(setup);
+        let context = Context::new(&exercise, dialect, None, 0).expect(setup);
         Guard { context: &context, exposure: Some(&exposure) }.check_script().is_err()
     }
 

@@ -15,6 +15,7 @@ mod gate;
 mod guard;
 mod isolation;
 mod lock_timeout;
+mod named_locks;
 mod order;
 mod recorder;
 mod runner;
@@ -43,7 +44,7 @@ use crate::{
     },
     script::{
         file::{Exercise, Lock},
-        mistake::Mistake,
+        mistake::{Mistake, Problem},
     },
 };
 use account::accounts;
@@ -89,6 +90,35 @@ pub fn check(
     settings: &ServerSettings,
     tell: &mut dyn FnMut(Notice),
 ) -> Outcome {
+    let first = check_reading(connector, exercise, settings, tell);
+    let Ok(mut report) = first.report.clone() else { return first };
+    let Some(marked) = report.marked_reading(exercise) else { return first };
+
+    // The first reading has told all that there is to say about the server.
+    let show_progress = &mut |notice| {
+        if matches!(notice, Notice::Progress(_)) {
+            tell(notice);
+        }
+    };
+    let second = check_reading(connector, &marked, settings, show_progress);
+    let left_behind: Vec<_> = first.left_behind.into_iter().chain(second.left_behind).collect();
+    let left_behind = (!left_behind.is_empty()).then(|| left_behind.join(" "));
+    match second.report {
+        Ok(marked) => report.note_marked_reading(marked),
+        // A script that needs the lock service's `:token` has no such reading.
+        Err(NoReport::Mistake(mistake)) if mistake.problem == Problem::TokenWithoutService => {}
+        Err(why) => return Outcome { report: Err(why), left_behind },
+    }
+    Outcome { report: Ok(report), left_behind }
+}
+
+/// Checks the file as its comments have it, in a database of its own.
+fn check_reading(
+    connector: &Arc<dyn Connector>,
+    exercise: &Exercise,
+    settings: &ServerSettings,
+    tell: &mut dyn FnMut(Notice),
+) -> Outcome {
     let mut database = ScratchDatabase::new(connector, &settings.is_interrupted);
     let report = check_in(&mut database, connector, exercise, settings, tell);
     Outcome { report, left_behind: database.remove() }
@@ -103,6 +133,8 @@ fn check_in(
 ) -> Result<Report, NoReport> {
     let vendor = vendor(connector.dialect());
     Mistake::any(script::mistakes(exercise, connector.dialect())).map_err(NoReport::Mistake)?;
+    Mistake::any(named_locks::mistakes(exercise, connector.dialect()))
+        .map_err(NoReport::Mistake)?;
     let administrator = database.administrator()?;
     if accounts(connector.dialect()).has_partial_revokes(&administrator)? {
         tell(Notice::PartialRevokes);
@@ -110,7 +142,9 @@ fn check_in(
     let databases = vendor.reachable_databases(&administrator)?;
     Mistake::any(foreign::mistakes(exercise, &databases)).map_err(NoReport::Mistake)?;
     let second = administrator.ask_texts(vendor.current_second())?.concat();
-    let context = Context::new(exercise, connector.dialect(), second.parse().unwrap_or_default());
+    let lock_names = vendor.lock_names(&administrator)?;
+    let context =
+        Context::new(exercise, connector.dialect(), lock_names, second.parse().unwrap_or_default());
     let context = context.map_err(NoReport::Mistake)?;
     let server = ServerRun {
         name: vendor.name(&administrator)?,
@@ -234,6 +268,8 @@ fn decide(
     let Search { runner, judge, most_successes, deadlock, .. } = search;
     let nobody_succeeds =
         (*most_successes == 0).then(|| DoubtKind::NobodySucceeds.at(runner.rejecting_lines.last()));
+    let unreleased_line = runner.clients.iter().filter_map(|client| client.unreleased_line).min();
+    let never_released = unreleased_line.map(|line| DoubtKind::NeverReleased.at(line));
     if let Some(example) = found {
         report.answer = Answer::Broken;
         report.needs_long_pause =
@@ -241,7 +277,9 @@ fn decide(
         report.example = Some(example);
     } else if deadlock.is_some() && report.settings.denies_deadlock {
         report.answer = Answer::Broken;
-    } else if let Some(doubt) = runner.context.real_clock.clone().or(nobody_succeeds) {
+    } else if let Some(doubt) =
+        runner.context.real_clock.clone().or(nobody_succeeds).or(never_released)
+    {
         report.answer = Answer::NothingToBreak;
         report.doubt = Some(doubt);
     } else {

@@ -350,6 +350,7 @@ impl<'o, 'r> Order<'o, 'r> {
             }
             _ if client.go_to_next_step() => None,
             _ => {
+                client.note_unreleased_lock()?;
                 self.end_try(worker, !self.has_to_poll_again(worker))?;
                 Some(EventKind::Succeeded)
             }

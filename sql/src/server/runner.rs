@@ -153,6 +153,7 @@ impl<'r> ServerRunner<'r> {
             let before = content;
             run.has_succeeded = !client.go_to_next_step();
             if run.has_succeeded {
+                client.note_unreleased_lock()?;
                 client.end_try()?;
                 content = self.tables.keep_end()?.unwrap_or(content);
             } else if !client.has_locked_tables {

@@ -1,7 +1,10 @@
 //! A connection on a thread of its own. So one worker can wait for a lock while others go on, and
 //! neither a statement nor a server can hold us up for ever.
 
-use super::connection::{Connection, Connector, ServerError};
+use super::{
+    connection::{Connection, Connector, ServerError},
+    named_locks::hide_own_names,
+};
 use crate::{
     rule::{
         limit::{Halt, Limit},
@@ -126,6 +129,7 @@ fn serve(mut connection: Box<dyn Connection>, requests: &Receiver<Request>, out:
             Ok(Request::Reset) => connection.reset().map(|()| Vec::new()),
             Err(_) => return,
         };
+        reply.iter_mut().flatten().for_each(hide_own_names);
     }
 }
 

@@ -3,6 +3,7 @@
 use super::{
     clocks::{CATALOG, has_name, is_clock},
     definitions::{has_code_in_strings, quoted_text},
+    named_locks::LockNames,
 };
 use crate::script::{
     lex::{Dialect, Kind, Token, after, spans},
@@ -27,6 +28,8 @@ pub(super) struct Translator {
     pub(super) dialect: Dialect,
     /// The server's own ways to read the time see our clock.
     pub(super) sets_clock: bool,
+    /// `None` on PostgreSQL, whose locks need no other names.
+    pub(super) lock_names: Option<LockNames>,
 }
 
 impl Translator {
@@ -55,6 +58,9 @@ impl Translator {
         }
         if self.sets_clock {
             text = self.with_our_clock(&text, has_code_in_strings(statement));
+        }
+        if let Some(lock_names) = self.lock_names {
+            text = lock_names.replace_in(&text);
         }
         Ok(text)
     }
@@ -103,7 +109,7 @@ pub(super) fn with_row_count(text: &str, count: i64) -> String {
 }
 
 /// `replace` gets all tokens and a place. It may say how many of them give way there, and to what.
-fn replace_tokens(
+pub(super) fn replace_tokens(
     text: &str,
     dialect: Dialect,
     replace: impl Fn(&[Token], usize) -> Option<(usize, String)>,

@@ -5,6 +5,7 @@ mod postgresql;
 
 use super::{
     connection::{ConnectionId, ServerError},
+    named_locks::LockNames,
     session::{Session, text},
 };
 use crate::{
@@ -47,6 +48,12 @@ pub(super) trait Vendor {
     fn isolation(&self, session: &Session) -> Result<String, ServerError>;
 
     fn connection_id(&self) -> &'static str;
+
+    /// How the server compares the names of locks, if those are shared by all of its databases.
+    fn lock_names(&self, session: &Session) -> Result<Option<LockNames>, ServerError>;
+
+    /// Whether a session holds a lock that no transaction's end frees. Asking may release those locks.
+    fn holds_named_lock(&self, session: &Session) -> Result<bool, ServerError>;
 
     /// What begins and what commits a statement that is a transaction by itself.
     fn autocommit_halves(&self) -> [&'static str; 2];

@@ -1,12 +1,13 @@
 //! An answer begins with what matters, and leaves out what doesn't apply.
 
 use crate::{PRICE, assert_broken, assert_safe, checked, explored, first_point, graded, says};
-use fencelab::wording::Lang;
-use fencelab_sql::{Hint, Settings, wording};
+use fencelab::{explore::Answer, wording::Lang};
+use fencelab_sql::{DoubtKind, Hint, Settings, wording};
 
 const FENCED: &str = include_str!("../../../tests/cases/leases/now-fenced.safe.sql");
 const BOOKING: &str = include_str!("../../../tests/cases/timeouts/no-lock-written.warns.sql");
-const COUNT: &str = include_str!("../../../tests/cases/claims/count-in-code.warns.sql");
+const COUNT: &str = include_str!("../../../tests/cases/defaults/count-in-code.refused.sql");
+const UNMARKED: &str = include_str!("../../../tests/cases/defaults/unmarked-lease.refused.sql");
 const OWN_CLOCK: &str = include_str!("../../../tests/cases/timeouts/own-clock.refused.sql");
 
 #[test]
@@ -19,8 +20,29 @@ fn a_missing_mark_comes_before_any_advice_on_tokens() {
     let own_clock = OWN_CLOCK.replace("-- takes the lock", "");
     for text in [unmarked, format!("-- no lock\n{own_clock}"), own_clock] {
         let report = explored(&text);
-        assert!(first_point(&report).contains("seems to take a lease"), "{}", says(&report));
+        let beginning = wording::summary(&report, Lang::En).verdict + &first_point(&report);
+        assert!(beginning.contains("seems to take a lease"), "{}", says(&report));
         assert!(!says(&report).contains("doesn't compare the token"), "{}", says(&report));
+    }
+}
+
+#[test]
+fn a_seeming_lease_has_to_hold_as_a_lock_too() {
+    let (setup, script) = UNMARKED.split_once("-- worker B: price = 95\n").expect("it has B");
+    let (script, result) = script.split_once("-- result").expect("it has a result");
+    let with_roles = format!("{setup}{script}-- worker B: price = 95\n{script}-- result{result}");
+    for text in [UNMARKED, &with_roles] {
+        let report = explored(text);
+        assert_eq!(report.answer, Answer::NothingToBreak, "{}", says(&report));
+        assert!(says(&report).contains("if A is paused for more than 30 s"), "{}", says(&report));
+        assert_eq!(report.doubt.map(|doubt| doubt.kind), Some(DoubtKind::UnmarkedLease));
+        assert_broken(&explored(&text.replace("token; ", "token; -- takes the lock")));
+
+        let fenced =
+            text.replace(" WHERE id = 7", ", fence = :token WHERE id = 7 AND fence < :token");
+        let report = explored(&fenced);
+        assert_safe(&report);
+        assert!(matches!(report.hints[..], [Hint::HoldsAsGrant(_)]), "{}", says(&report));
     }
 }
 
@@ -73,11 +95,11 @@ fn a_pass_has_only_the_caveats_that_apply() {
 }
 
 #[test]
-fn a_count_that_nothing_uses_comes_first_and_its_advice_shows_the_fault() {
+fn a_count_that_nothing_uses_is_not_proved_and_its_advice_shows_the_fault() {
     let report = explored(COUNT);
-    assert_safe(&report);
-    assert!(first_point(&report).starts_with("`n` from line 6 is never used"), "{}", says(&report));
-    assert!(wording::summary(&report, Lang::En).verdict.ends_with("ignores the result of line 6."));
+    assert_eq!(report.answer, Answer::NothingToBreak);
+    assert!(says(&report).starts_with("Not proved safe: `n` from line 6 is never used"));
+    assert!(first_point(&report).contains("`SELECT 1 WHERE :n = …;`"), "{}", says(&report));
 
     let advised = explored(&COUNT.replace("INSERT", "SELECT 1 WHERE :n = 0;\nINSERT"));
     assert_broken(&advised);
@@ -96,6 +118,8 @@ fn a_result_is_unused_unless_it_is_passed_on_locks_or_can_stop_the_worker() {
         ("SELECT stock FROM item WHERE id = :id FOR UPDATE; COMMIT; BEGIN;", true),
         ("SELECT stock, id AS own FROM item; SELECT 1 WHERE :own = 7;", true),
         ("SELECT stock FROM item; SELECT stock FROM item; SELECT 1 WHERE :stock > 0;", true),
+        ("SELECT price FROM item WHERE id = :id;", true),
+        ("SELECT id FROM item WHERE id = :id;", false),
         ("SELECT stock AS seen FROM item; SELECT 1 WHERE :seen > 0;", false),
         ("SELECT count(*) FROM item HAVING count(*) > 0;", false),
         ("SELECT stock FROM item WHERE id = :id AND stock > 0;", false),
@@ -104,13 +128,15 @@ fn a_result_is_unused_unless_it_is_passed_on_locks_or_can_stop_the_worker() {
         ("SELECT stock FROM item WHERE id = :id; SELECT 1 WHERE :stock > 0;", false),
     ] {
         let report = explored(&format!(
-            "CREATE TABLE item (id int PRIMARY KEY, stock int); INSERT INTO item VALUES (7, 5);
+            "CREATE TABLE item (id int PRIMARY KEY, stock int, price int); INSERT INTO item VALUES (7, 5, 9);
             -- no lock
             -- worker A, B: id = 7
             BEGIN; {query}
             UPDATE item SET stock = stock - 1 WHERE id = :id; COMMIT;"
         ));
-        let warns = matches!(report.hints[..], [Hint::UnusedResult { line: 4, .. }]);
-        assert_eq!(warns, is_unused, "{query}");
+        // Another doubt comes first, and leaves this one a hint.
+        let is_named = says(&report).contains("line 4 is never used");
+        assert_eq!(is_named, is_unused, "{query}");
+        assert!(!is_unused || report.answer != Answer::Safe, "{query}");
     }
 }

@@ -2,7 +2,9 @@
 
 mod advice;
 mod causes;
+mod deadlocks;
 mod dialect;
+mod headings;
 mod hints;
 mod job_ends;
 mod limits;

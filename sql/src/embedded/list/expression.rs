@@ -150,7 +150,11 @@ impl Parser<'_, '_> {
         let mut pins = Vec::new();
         for (side, other) in [(left, right), (right, left)] {
             if let Some(column) = side.column().filter(|_| other.columns.is_empty()) {
-                pins.push(Pin { column: column.clone(), value: self.text_of(other) });
+                pins.push(Pin {
+                    column: column.clone(),
+                    value: self.text_of(other),
+                    span: other.span.clone(),
+                });
             }
         }
         pins

@@ -145,7 +145,7 @@ impl<'s> Parser<'_, 's> {
             let Some(column) = column.filter(|column| is_whole && column.is_not_null) else {
                 return false;
             };
-            fixed.push(Pin { column: column.name.clone(), value: String::new() });
+            fixed.push(Pin { column: column.name.clone(), value: String::new(), span: 0..0 });
         }
         names_one_row(table, &fixed)
     }

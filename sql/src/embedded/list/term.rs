@@ -74,11 +74,20 @@ pub(super) enum Operand {
 }
 
 /// `id = :id`: every row that meets a condition has this value in this column.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone)]
 pub(super) struct Pin {
     pub(super) column: String,
     /// Two texts are equal only if the values are.
     pub(super) value: String,
+    /// The places of the value's tokens.
+    pub(super) span: Range<usize>,
+}
+
+/// Two statements can pin a column alike, at different places.
+impl PartialEq for Pin {
+    fn eq(&self, other: &Self) -> bool {
+        self.column == other.column && self.value == other.value
+    }
 }
 
 /// Whether these pins leave at most one row.

@@ -22,6 +22,7 @@ use crate::{
     },
     script::value::{NOW, Value},
 };
+use std::ops::Range;
 
 /// A float holds so many digits exactly.
 const FLOAT_DIGITS: u8 = 15;
@@ -33,6 +34,13 @@ pub(crate) struct Watch<'w> {
     shapes: Vec<Shape<'w>>,
     readings: Vec<Vec<Reading>>,
     pub(crate) doubts: Doubts,
+}
+
+/// A row that a statement names by a whole unique key.
+pub(crate) struct NamedRow {
+    pub(crate) table: String,
+    /// Each column of that key, and the places of the tokens that give its value.
+    pub(crate) key: Vec<(String, Range<usize>)>,
 }
 
 /// One run of a statement.
@@ -64,6 +72,22 @@ impl<'w> Watch<'w> {
             names.extend(ids.map(|column| ColumnName::new(&table.name, &column.name)));
         }
         names
+    }
+
+    /// The rows that the query at this place names.
+    pub(crate) fn named_rows(&self, place: usize) -> Vec<NamedRow> {
+        let shape = &self.shapes[place];
+        let Some(table) = shape.table else { return Vec::new() };
+        let mut rows = Vec::new();
+        for pins in &shape.rows {
+            let pinned = |column: &String| {
+                let pin = pins.iter().find(|pin| pin.column == *column)?;
+                Some((column.clone(), pin.span.clone()))
+            };
+            let key = table.keys.iter().find_map(|key| key.iter().map(pinned).collect());
+            rows.extend(key.map(|key| NamedRow { table: table.name.clone(), key }));
+        }
+        rows
     }
 
     /// Notes a run of the query at this place.

@@ -98,7 +98,11 @@ impl<'s> Parser<'_, 's> {
             for (column, term) in columns.iter().zip(&terms) {
                 self.store(table, column, term);
                 if !matches!(term.operands[..], [Operand::Literal(Value::Null)]) {
-                    pins.push(Pin { column: column.clone(), value: self.text_of(term) });
+                    pins.push(Pin {
+                        column: column.clone(),
+                        value: self.text_of(term),
+                        span: term.span.clone(),
+                    });
                 }
             }
             let mut ids = table.columns.iter().filter(|column| column.numbers_rows);

@@ -1,7 +1,7 @@
 //! Finds a query whose `if` has stayed behind in the application's code.
 
-use super::Hint;
 use crate::{
+    explain::report::RejectingLines,
     rule::plan::{Plan, Query, is_same_transaction},
     script::{
         columns::{assignments, length_until},
@@ -14,13 +14,26 @@ use std::collections::BTreeSet;
 const AGGREGATES: [&str; 7] =
     ["AVG (", "BOOL_AND (", "BOOL_OR (", "COUNT (", "MAX (", "MIN (", "SUM ("];
 
-/// `stopping_lines` have stopped a worker in some order.
+/// A query whose result no statement uses, and that can't stop its worker.
+pub(in crate::explain) struct UnusedResult {
+    pub(in crate::explain) line: u32,
+    /// One of its unused columns, if any has a name.
+    pub(in crate::explain) column: Option<String>,
+    /// Its transaction keeps the rows locked, which may be all that the query is for.
+    pub(in crate::explain) is_locking: bool,
+}
+
+/// The first one that isn't a locking read, or else the first that is.
 pub(in crate::explain) fn unused_result(
     plan: &Plan,
-    stopping_lines: &BTreeSet<u32>,
-) -> Option<Hint> {
+    rejecting_lines: &RejectingLines,
+) -> Option<UnusedResult> {
+    let mut all = Vec::new();
     for (place, query) in plan.queries.iter().enumerate() {
-        if query.may_write || query.takes_lock || stopping_lines.contains(&query.line()) {
+        // A routine can stop its worker by raising an error.
+        let has_raised = query.code.len() > 1 && rejecting_lines.violation.contains(&query.line());
+        let has_stopped = has_raised || rejecting_lines.no_row.contains(&query.line());
+        if query.may_write || query.takes_lock || has_stopped {
             continue;
         }
         let Some(select) = Select::of(plan, place) else { continue };
@@ -33,10 +46,14 @@ pub(in crate::explain) fn unused_result(
                 .filter(|name| !used.contains(name))
                 .last()
                 .or_else(|| select.changing_column_of_star());
-            return Some(Hint::UnusedResult { line: query.line(), column });
+            all.push(UnusedResult {
+                line: query.line(),
+                column,
+                is_locking: select.keeps_rows_locked(),
+            });
         }
     }
-    None
+    all.into_iter().min_by_key(|unused| unused.is_locking)
 }
 
 struct Select<'q> {
@@ -103,7 +120,7 @@ impl<'q> Select<'q> {
         has_aggregate && !may_find_no_row || statement.allows_zero_rows && !self.is_for_its_lock()
     }
 
-    /// Whether the query returns what the script changes, before a write, and neither tests that nor passes it on.
+    /// Whether the query returns data before a write, and neither tests that data nor passes it on.
     fn only_looks_up(&self, used: &BTreeSet<String>) -> bool {
         let mut changing: Vec<_> = split_at_commas(self.columns).collect();
         changing.retain(|column| self.names_changing_column(column));
@@ -113,12 +130,22 @@ impl<'q> Select<'q> {
         });
         let tests =
             self.names_changing_column(self.clauses) || find(self.clauses, "SELECT").is_some();
+        let returns_changing = self.changing_column_of_star().is_some() || !changing.is_empty();
 
-        (self.changing_column_of_star().is_some() || !changing.is_empty())
+        (returns_changing || used.is_empty() && self.returns_untested_column())
             && self.later.iter().any(|query| query.may_write)
             && !passes_on
             && !tests
             && !self.is_for_its_lock()
+    }
+
+    /// `SELECT 1 FROM …` and `SELECT id … WHERE id = 7` only ask whether there is such a row.
+    fn returns_untested_column(&self) -> bool {
+        let tested: Vec<_> = self.clauses.iter().filter_map(Token::name).collect();
+        let mut names =
+            split_at_commas(self.columns).filter_map(|column| column_name(column.get(..1)?));
+        after(self.clauses, "FROM").is_some()
+            && (self.query.statement.has_star() || names.any(|name| !tested.contains(&name)))
     }
 
     /// For a `SELECT *`: a column of its table that a later statement sets.
@@ -140,11 +167,14 @@ impl<'q> Select<'q> {
         self.plan.queries.iter().any(|query| query.sets(column))
     }
 
-    /// A row's lock is only of use to later statements of its transaction.
     fn is_for_its_lock(&self) -> bool {
-        let code = self.query.code.concat();
+        self.keeps_rows_locked() || self.query.code.iter().flatten().any(is_lock_function)
+    }
+
+    /// A row's lock is only of use to later statements of its transaction.
+    fn keeps_rows_locked(&self) -> bool {
         let goes_on = self.later.iter().any(|query| is_same_transaction(self.query, query));
-        locks_rows(&code) && goes_on || code.iter().any(is_lock_function)
+        locks_rows(&self.query.code.concat()) && goes_on
     }
 }
 

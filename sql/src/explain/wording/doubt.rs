@@ -1,5 +1,6 @@
 //! Why a script isn't proved, and how to get it onto the list. A test follows each piece of advice.
 
+use super::hint::unused_result;
 use crate::{
     explain::doubt::{Doubt, DoubtKind, TableFeature},
     script::value::Value,
@@ -109,6 +110,13 @@ fn sentences(Doubt { line, kind }: &Doubt, lang: Lang) -> String {
         DoubtKind::NeverExpired { column, reads_clock: true } => say!(lang,
             zh: "这次检查中，租约从未过期。持有者暂停再久，别的客户端也过不了第{line}行。写入和比较`{column}`要用同一个时钟（`:now`或`now()`）和同一个单位，其他条件也不能挡住接管。如果靠定时任务回收，把它写成一个worker。",
             en: "the lease never expired in this check. However long its holder was paused, no other worker got past line {line}. Set and compare `{column}` with one clock (`:now` or `now()`) and in one unit, and check that no other condition blocks a takeover. If a reaper frees the lock, add it as a worker."),
+        DoubtKind::UnusedResult(column) => unused_result(*line, column.as_deref(), lang),
+        DoubtKind::UnmarkedLease => say!(lang,
+            zh: "第{line}行像是在领取租约，而把它当作加锁来检查，脚本通不过。请在它后面写`-- takes the lock`，再检查一次，就能看到详细情况。",
+            en: "line {line} seems to take a lease, and with that as its lock, the script doesn't pass. End that statement with `-- takes the lock`, and check again to see the details."),
+        DoubtKind::NeverReleased => say!(lang,
+            zh: "锁没有释放，客户端执行完以后，执行第{line}行的连接还持有锁。连接回到连接池以后，别的客户端会一直拿不到这把锁。每加一次锁，就要释放一次：MySQL用`RELEASE_LOCK`，PostgreSQL用`pg_advisory_unlock`。如果你的代码是靠关闭连接来释放的，也请在脚本末尾写出释放的语句。",
+            en: "a lock is never released, so the connection that runs line {line} still holds it when its worker is done. In a pool, that connection stays open, and blocks every other worker. Release each lock as often as you take it, with `RELEASE_LOCK` or `pg_advisory_unlock`. If your code closes the connection instead, end the script with that release."),
         DoubtKind::HiddenRows(table, feature) => hidden_rows(table, *feature, lang),
     }
 }

@@ -10,12 +10,10 @@ use fencelab::{say, wording::Lang};
 #[must_use]
 pub fn hint(hint: &Hint, lock: Lock, lang: Lang) -> String {
     match hint {
-        Hint::UnusedResult { line, column: Some(column) } => say!(lang,
-            zh: "第{line}行查出的`{column}`没有用到，不管它是多少，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL，例如在后面加一句`SELECT 1 WHERE :{column} = …;`，再检查一次。",
-            en: "`{column}` from line {line} is never used, so the worker goes on whatever its value. If your code has an `if` on it, that wasn't checked. Put the condition for going on into the SQL, as in `SELECT 1 WHERE :{column} = …;` after that query, and check again."),
-        Hint::UnusedResult { line, column: None } => say!(lang,
-            zh: "第{line}行的结果没有用到，不管查到什么，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL：用`AS n`给要判断的列起名，在后面加一句`SELECT 1 WHERE :n …;`，再检查一次。",
-            en: "The result of line {line} is never used, so the worker goes on whatever it is. If your code has an `if` on it, that wasn't checked. Put the condition for going on into the SQL: name the column with `AS n`, add `SELECT 1 WHERE :n …;` after that query, and check again."),
+        Hint::UnusedResult { line, column } => {
+            let says = unused_result(*line, column.as_deref(), lang);
+            say!(lang, zh: "注意：{says}", en: "Note that {says}")
+        }
         Hint::NeverExpires(line) => say!(lang,
             zh: "第{line}行的锁永不过期。持有者如果崩溃，别的客户端等再久也接不了手。",
             en: "The lock on line {line} never expires. If its holder crashes, no other worker takes over that work, however long it waits."),
@@ -25,6 +23,9 @@ pub fn hint(hint: &Hint, lock: Lock, lang: Lang) -> String {
         Hint::UnmarkedGrant(line) => say!(lang,
             zh: "第{line}行像是在领取租约，请在它后面写`-- takes the lock`，再检查一次。没有这条注释，我们假定锁来自脚本外面的锁服务。",
             en: "Line {line} seems to take a lease: end it with `-- takes the lock`, and check again. We assumed a lock service around this script instead."),
+        Hint::HoldsAsGrant(line) => say!(lang,
+            zh: "第{line}行像是在领取租约，所以我们把它当作加锁又检查了一遍，也没有出错。如果它确实是你的锁，在它后面写`-- takes the lock`。",
+            en: "Line {line} seems to take a lease, so we also checked the script with that as its lock, and it passes that way too. If it is your lock, end it with `-- takes the lock`."),
         Hint::AnyOrder => say!(lang,
             zh: "写了`-- no lock`，任何先后顺序都算对，迟到的写入盖掉较新的也看不出来。如果有一条语句是在领取租约，在它后面写`-- takes the lock`。",
             en: "With `-- no lock`, any order of the workers is right, even if a late write replaces a newer one. If a statement takes a lease, end it with `-- takes the lock`."),
@@ -59,5 +60,17 @@ pub fn hint(hint: &Hint, lock: Lock, lang: Lang) -> String {
         } => say!(lang,
             zh: "{new}接管了锁，却可能在第{rejecting_line}行被拒绝，因为旧持有者{old}在第{line}行抢先写入了。如果应该以新持有者为准，这条写入要在同一条语句或事务里，核对锁的那一行记录里还是自己的令牌。",
             en: "{new} can take over the lock and still be rejected on line {rejecting_line}, because the old holder {old} writes first, on line {line}. If the new holder has to win, that write has to find its own token in the lock's row, in the same statement or transaction."),
+    }
+}
+
+/// Why a query has checked nothing, and how to change that. In English, it begins in mid-sentence.
+pub(super) fn unused_result(line: u32, column: Option<&str>, lang: Lang) -> String {
+    match column {
+        Some(column) => say!(lang,
+            zh: "第{line}行查出的`{column}`没有用到，不管它是多少，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL，例如在后面加一句`SELECT 1 WHERE :{column} = …;`，再检查一次。如果没有这样的条件，删掉这条查询。",
+            en: "`{column}` from line {line} is never used, so the worker goes on whatever its value. If your code has an `if` on it, that wasn't checked. Put the condition for going on into the SQL, as in `SELECT 1 WHERE :{column} = …;` after that query, and check again. If there's no such condition, leave the query out."),
+        None => say!(lang,
+            zh: "第{line}行的结果没有用到，不管查到什么，客户端都会继续执行。如果你的代码里有判断它的`if`，我们没有检查到。请把继续执行的条件写进SQL：用`AS n`给要判断的列起名，在后面加一句`SELECT 1 WHERE :n …;`，再检查一次。如果没有这样的条件，删掉这条查询。",
+            en: "the result of line {line} is never used, so the worker goes on whatever it is. If your code has an `if` on it, that wasn't checked. Put the condition for going on into the SQL: name the column with `AS n`, add `SELECT 1 WHERE :n …;` after that query, and check again. If there's no such condition, leave the query out."),
     }
 }

@@ -10,7 +10,7 @@ fn name(ServerRun { name, isolation_levels, .. }: &ServerRun, lang: Lang) -> Str
     say!(lang, zh: "{name}（{levels}）", en: "{name} ({levels})")
 }
 
-/// Never "safe": only so many pauses were tried. `limit` is what the pauses stay within, if anything.
+/// The verdict without its full stop. Never "safe": only so many pauses were tried. `limit` is what the pauses stay within, if anything.
 pub(super) fn held(
     report: &Report,
     server: &ServerRun,
@@ -26,8 +26,8 @@ pub(super) fn held(
     );
     let faults = faults(report.settings, lang);
     say!(lang,
-        zh: "在{name}上试了{orders}种顺序，没有出错：{bound}，{faults}。",
-        en: "Held in {orders} order{orders_plural} on {name}, {bound} and {faults}.")
+        zh: "在{name}上试了{orders}种顺序，没有出错：{bound}，{faults}",
+        en: "Held in {orders} order{orders_plural} on {name}, {bound} and {faults}")
 }
 
 /// `under READ COMMITTED`

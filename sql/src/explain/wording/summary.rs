@@ -66,7 +66,11 @@ fn bad_news(report: &Report, lang: Lang) -> Summary {
         let [why, advice] = doubt::reason_and_advice(found, lang);
         let refusal = report.server.as_ref().and_then(|run| server::last_refusal(run, lang));
         let verdict = say!(lang, zh: "不能证明安全：{why}", en: "Not proved safe: {why}");
-        (verdict, [advice].into_iter().chain(refusal).collect())
+        let marked = report.marked_report.as_ref().map(|marked| {
+            let says = summary(marked, lang).verdict;
+            say!(lang, zh: "加上这条注释以后的结论是：{says}", en: "With that comment, the verdict is: {says}")
+        });
+        (verdict, [advice].into_iter().chain(marked).chain(refusal).collect())
     } else if let Some((reached, line)) = report.limit {
         let why = limit(reached, report.settings, lang);
         let place = line.map_or_else(
@@ -109,6 +113,7 @@ fn good_news(report: &Report, lang: Lang) -> Summary {
             en: "{sentence} Its retry puts that right. To fail on it, add `--deny deadlock`.")
         }),
     );
+    summary.add(Topic::Warning, crossed_locks(report, lang));
     summary.add(Topic::Warning, report.accepted_doubt.as_ref().map(|accepted| {
         let [why, _] = doubt::reason_and_advice(accepted, lang);
         say!(lang, zh: "不能证明其他数据库也一样：{why}", en: "It's not proved for every server: {why}")
@@ -135,6 +140,24 @@ fn good_news(report: &Report, lang: Lang) -> Summary {
 
 fn deadlock(report: &Report, lang: Lang) -> Option<String> {
     Some(server::deadlock(report.server.as_ref()?.deadlock.as_ref()?, lang))
+}
+
+fn crossed_locks(report: &Report, lang: Lang) -> Option<String> {
+    let lines = lines(&report.crossed_locks.iter().map(|place| place.line).collect(), lang)?;
+    let workers: Vec<_> = report.crossed_locks.iter().map(|place| &*place.worker).collect();
+    let workers = workers.join(&say!(lang, zh: "和", en: " and "));
+    Some(say!(lang,
+        zh: "{workers}给同一批记录加锁的顺序不一样，可能在{lines}互相等待。服务器会回滚其中一个，你的代码要重试。让所有客户端按同样的顺序加锁，就不会这样死锁。",
+        en: "{workers} lock the same rows in different orders, so they can wait for each other on {lines}. A server then rolls one of them back, and your code has to retry it. To prevent that, have all workers take their locks in the same order."))
+}
+
+/// The end of a pass's verdict.
+fn but_deadlock(report: &Report, lang: Lang) -> String {
+    let has_met_one = report.server.as_ref().is_some_and(|run| run.deadlock.is_some());
+    if !has_met_one && report.crossed_locks.is_empty() {
+        return String::new();
+    }
+    say!(lang, zh: "，但客户端可能死锁", en: ", but the workers can deadlock")
 }
 
 fn polls(report: &Report, lang: Lang) -> Option<String> {
@@ -164,15 +187,17 @@ fn pause_limit(report: &Report, lang: Lang) -> Option<String> {
 
 fn good_verdict(report: &Report, lang: Lang) -> String {
     let pause_limit = pause_limit(report, lang);
+    let but = but_deadlock(report, lang);
     if let Some(run) = &report.server {
-        return server::held(report, run, pause_limit, lang);
+        let held = server::held(report, run, pause_limit, lang);
+        return say!(lang, zh: "{held}{but}。", en: "{held}{but}.");
     }
     let states = report.states;
     let faults = faults(report.settings, lang);
     if report.accepted_doubt.is_some() {
         return say!(lang,
-            zh: "{faults}，在SQLite上没有哪种顺序会出错（检查了{states}个状态），所以算通过。",
-            en: "No order breaks it on SQLite, {faults} ({states} states checked), so it wins.");
+            zh: "{faults}，在SQLite上没有哪种顺序会出错（检查了{states}个状态），所以算通过{but}。",
+            en: "No order breaks it on SQLite, {faults} ({states} states checked), so it wins{but}.");
     }
     let verdict = match (pause_limit, &report.time, report.lock) {
         (Some(limit), ..) => say!(lang, zh: "只在{limit}时安全", en: "Safe only {limit}"),
@@ -191,8 +216,8 @@ fn good_verdict(report: &Report, lang: Lang) -> String {
         say!(lang, zh: "锁一直有效", en: "the lock had held")
     };
     say!(lang,
-        zh: "{verdict}：{faults}，每种顺序的结果都像{right}一样。",
-        en: "{verdict}: {faults}, every order ends as if {right}.")
+        zh: "{verdict}：{faults}，每种顺序的结果都像{right}一样{but}。",
+        en: "{verdict}: {faults}, every order ends as if {right}{but}.")
 }
 
 fn workers_tried(report: &Report, lang: Lang) -> String {
@@ -243,7 +268,9 @@ fn untried(report: &Report, lang: Lang) -> String {
         }));
     }
     all.extend(report.time.iter().flat_map(|tried| time::untried(report, tried, lang)));
-    if let Some(line) = report.untried_deadlock_line {
+    if let Some(line) = report.untried_deadlock_line
+        && report.crossed_locks.is_empty()
+    {
         all.push(say!(lang, zh: "第{line}行可能遇到的死锁（`--on`）", en: "the deadlock that line {line} may meet (`--on`)"));
     }
     all.push(say!(lang, zh: "别的请求和数据", en: "other requests and rows"));

@@ -82,6 +82,11 @@ pub fn claim(name: &str) -> String {
     fs::read_to_string(format!("{CASES}/claims/{name}.sql")).expect(name)
 }
 
+/// A script of the folder `defaults`.
+pub fn default(name: &str) -> String {
+    fs::read_to_string(format!("{CASES}/defaults/{name}.sql")).expect(name)
+}
+
 /// A script of the folder `passes`.
 pub fn pass(name: &str) -> String {
     fs::read_to_string(format!("{CASES}/passes/{name}.sql")).expect(name)

@@ -147,7 +147,6 @@ fn postgresql_shows_and_blames_an_early_commit() {
 #[test]
 fn postgresql_words_its_answers_as_sqlite_does() {
     for (name, words) in [
-        ("count-in-code.warns", "`n` from line 6 is never used"),
         ("insert-ignore.says", "the rows are right in every order"),
         ("refund.says", "the rows are right in every order"),
         ("next-run.holds", "line 4 never expires"),

@@ -154,7 +154,12 @@ fn postgresql_runs_its_isolation_levels_and_locks() {
         ("BEGIN; LOCK TABLE account;", "COMMIT;", Answer::Safe, "READ COMMITTED"),
         ("BEGIN; SELECT pg_advisory_xact_lock(:id);", "COMMIT;", Answer::Safe, "READ COMMITTED"),
         ("SELECT pg_advisory_xact_lock(:id);", "", Answer::Broken, "READ COMMITTED"),
-        ("SELECT pg_advisory_lock(:id);", "", Answer::Safe, "READ COMMITTED"),
+        (
+            "SELECT pg_advisory_lock(:id);",
+            "SELECT pg_advisory_unlock(:id);",
+            Answer::Safe,
+            "READ COMMITTED",
+        ),
     ] {
         let report = database.withdrawal_between(before, after);
         let says = wording::answer(&report, Lang::En);
@@ -299,8 +304,9 @@ fn postgresql_reads_what_pg_dump_writes() {
 
 #[test]
 fn postgresql_names_a_comment_that_is_almost_ours() {
-    for (written, meant) in [("never:", "never"), ("No-Locks", "no lock"), ("results", "result")] {
-        let mistake = Database::postgresql().mistake(&format!("{WITHDRAWAL}\n-- {written}"));
+    for (written, meant) in [("never!", "never"), ("No-Locks", "no lock"), ("results", "result")] {
+        let mistake =
+            Database::postgresql().mistake(&format!("{WITHDRAWAL}\n-- {written}\nSELECT 1;"));
         assert_eq!(mistake.message(Lang::En), format!("this comment is almost `-- {meant}`"));
     }
 }

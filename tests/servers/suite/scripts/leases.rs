@@ -205,8 +205,9 @@ fn postgresql_tries_a_pause_that_outlasts_only_the_lease() {
 
 #[test]
 fn postgresql_takes_false_from_a_lock_function_for_a_refusal() {
-    Database::postgresql()
-        .assert_answer(&late_price("", "SELECT pg_try_advisory_lock(7)"), Answer::Safe);
+    let text = late_price("", "SELECT pg_try_advisory_lock(7)")
+        .replace("-- result", "SELECT pg_advisory_unlock(7);\n-- result");
+    Database::postgresql().assert_answer(&text, Answer::Safe);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod cases;
 mod claims;
+mod defaults;
 mod dialects;
 mod figures;
 mod fixes;

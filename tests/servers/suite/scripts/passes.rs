@@ -75,9 +75,8 @@ fn postgresql_names_an_assumed_retry_and_each_wait() {
 fn mysql_lets_a_named_lock_time_out() {
     let database = Database::mysql();
     lets_a_named_lock_time_out(&database);
-    let endless =
-        pass("get-lock.mariadb.broken").replace(GET_LOCK, "SELECT GET_LOCK(DATABASE(), -1);");
-    database.assert_answer(&endless.replace("'job'", "DATABASE()"), Answer::Safe);
+    let endless = pass("get-lock.mariadb.broken").replace(GET_LOCK, "SELECT GET_LOCK('job', -1);");
+    database.assert_answer(&endless, Answer::Safe);
 }
 
 #[test]
@@ -86,10 +85,7 @@ fn mariadb_lets_a_named_lock_time_out() {
 }
 
 fn lets_a_named_lock_time_out(database: &Database) {
-    // A named lock belongs to the whole server, which other tests share.
-    let with = |statement: &str| {
-        pass("get-lock.mariadb.broken").replace(GET_LOCK, statement).replace("'job'", "DATABASE()")
-    };
+    let with = |statement: &str| pass("get-lock.mariadb.broken").replace(GET_LOCK, statement);
     for (statement, pause) in [
         (GET_LOCK, "1 s"),
         ("do get_lock(concat('job', ''), 5 * 60);", "5 min"),

@@ -75,7 +75,7 @@ impl Reply {
     pub fn needs_server(&self) -> bool {
         match self {
             Self::Checked { report, .. } => {
-                report.doubt.as_ref().is_some_and(|doubt| doubt.code != Doubt::NEVER_EXPIRED)
+                report.doubt.as_ref().is_some_and(|doubt| Doubt::server_could_settle(&doubt.code))
             }
             Self::Unreadable(unreadable) => {
                 unreadable.diagnostics.iter().any(|mistake| mistake.dialect)

@@ -44,6 +44,7 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("oversold.sql", STOCK.replace(" AND n >= 1", "")),
         ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
         ("counted.sql", STOCK.replace("UPDATE", "SELECT count(*) AS n FROM stock;\nUPDATE")),
+        ("timeout.sql", STOCK.replace("-- never", "-- ends the job\n-- never")),
         ("sum.tl", UNLOCK.replace("  write", "  read\n  write")),
         ("idle.tl", "store S = 0\nworker A, B:\n  write -1 min 0\nalways S >= 0\n".to_owned()),
         ("dead.tl", "store S = 0\nworker A, B:\n  read\n  if value > 5:\n    write +9\n  write +1\nalways S >= 0\n".to_owned()),
@@ -91,6 +92,7 @@ fn every_order_of_the_proof_decides_the_key() {
 fn a_mistake_in_a_claim_is_named() {
     for (piece, by, error) in [
         ("renewed.tl", "alone.tl", "neither finds the harm nor rules it out"),
+        (PROOF, "proof = 'counted.sql'", "neither finds the harm nor rules it out"),
         ("renewed.tl", "typo.tl", "typo.tl:2"),
         ("renewed.tl", "stock.sql", "take out `property`"),
         ("acknowledged-write-lost", "lost", "(just-renewed/property): there is no `lost`"),
@@ -164,7 +166,7 @@ fn a_proofs_own_warnings_are_passed_on_with_their_line() {
         (sum, "sum.tl:6: warning: `write +1` doesn't use the value that was read"),
         ("proof = 'idle.tl'", "idle.tl:1: warning: no write is ever accepted"),
         ("proof = 'dead.tl'", "dead.tl:5: warning: no order reaches this line"),
-        ("proof = 'counted.sql'", "counted.sql:6: warning: `n` from line 6 is never used"),
+        ("proof = 'timeout.sql'", "timeout.sql:7: warning: The comment on line 7 had no effect"),
     ] {
         let found = problems("warned", &[(PROOF, proof), ("\"no\"", "\"yes\"")]);
         assert!(found.contains(warning) && found.lines().count() == 1, "{found}");
