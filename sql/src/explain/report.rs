@@ -237,10 +237,10 @@ impl Report {
         Ok(())
     }
 
-    fn note_unused_result(&mut self, UnusedResult { line, column, is_locking }: UnusedResult) {
+    fn note_unused_result(&mut self, UnusedResult { line, column, has_other_use }: UnusedResult) {
         let would_pass =
             self.example.is_none() && self.doubt.is_none() && self.answer != Answer::Broken;
-        if would_pass && !is_locking {
+        if would_pass && !has_other_use {
             self.answer = Answer::NothingToBreak;
             self.doubt = Some(DoubtKind::UnusedResult(column).at(line));
         } else {

@@ -107,6 +107,21 @@ fn a_count_that_nothing_uses_is_not_proved_and_its_advice_shows_the_fault() {
 }
 
 #[test]
+fn a_locking_read_and_a_partly_used_row_pass() {
+    for script in [
+        "BEGIN; SELECT stock FROM item WHERE id = 7 FOR UPDATE; UPDATE item SET stock = stock - 1 WHERE id = 7; COMMIT;",
+        "SELECT * FROM item WHERE id = 7; UPDATE item SET stock = stock - :size WHERE id = 7;",
+    ] {
+        assert_safe(&explored(&format!(
+            "CREATE TABLE item (id int PRIMARY KEY, stock int, size int); INSERT INTO item VALUES (7, 5, 2);
+            -- no lock
+            -- worker A, B
+            {script}"
+        )));
+    }
+}
+
+#[test]
 fn a_result_is_unused_unless_it_is_passed_on_locks_or_can_stop_the_worker() {
     for (query, is_unused) in [
         ("SELECT count(id) FROM item WHERE id = :id AND stock > 0;", true),

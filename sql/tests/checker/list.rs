@@ -271,7 +271,7 @@ fn what_is_on_the_list_is_safe() {
         "SELECT * FROM t WHERE id = :id LIMIT 1; UPDATE t SET b = :a WHERE id = :id",
         "SELECT b FROM t; SELECT 1 WHERE :b NOT IN (SELECT a + 1 FROM u) AND :s <> '好'",
         "BEGIN; SELECT a FROM t WHERE id = :id ORDER BY id LIMIT 1 FOR UPDATE; SELECT :a; COMMIT",
-        "BEGIN; SELECT a FROM u; SELECT b FROM t WHERE id = :id FOR UPDATE; UPDATE t SET b = :b WHERE id = :id; COMMIT",
+        "BEGIN; SELECT 1 FROM u; SELECT b FROM t WHERE id = :id FOR UPDATE; UPDATE t SET b = :b WHERE id = :id; COMMIT",
         &format!(
             "BEGIN; {write}; SELECT a FROM t WHERE id = :id; SELECT 1 WHERE :a > 0; {write}; COMMIT"
         ),

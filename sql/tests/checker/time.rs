@@ -84,9 +84,9 @@ fn a_lease_that_is_never_given_back_excuses_no_lost_write() {
 }
 
 #[test]
-fn without_the_mark_any_order_is_right_and_the_answer_says_so() {
+fn without_the_mark_an_unfenced_lease_is_no_pass() {
     let report = explored(&format!("-- no lock\n{}", UNFENCED.replace("-- takes the lock", "")));
-    assert_safe(&report);
+    assert_eq!(report.doubt.as_ref().map(|doubt| doubt.kind.code()), Some("unmarked-lease"));
     assert!(says(&report).contains("`-- takes the lock`"), "{}", says(&report));
     let said = says(&explored(&UNFENCED.replace("-- takes the lock", "")));
     assert!(said.contains("We assumed a lock service"), "{said}");

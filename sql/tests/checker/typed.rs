@@ -113,7 +113,7 @@ fn a_column_may_default_to_the_clock() {
             "CREATE TABLE t (id int PRIMARY KEY, n int, update_time {column});
              INSERT INTO t (id, n) VALUES (1, 0);
              -- worker A, B
-             SELECT * FROM t WHERE id = 1; UPDATE t SET n = n + 1 WHERE id = 1;"
+             SELECT * FROM t WHERE id = 1 AND n >= 0; UPDATE t SET n = n + 1 WHERE id = 1;"
         );
         assert_safe(&explored(&file));
         let in_result = explored(&format!("{file}\n-- result\nSELECT update_time FROM t"));

@@ -19,11 +19,11 @@ pub(in crate::explain) struct UnusedResult {
     pub(in crate::explain) line: u32,
     /// One of its unused columns, if any has a name.
     pub(in crate::explain) column: Option<String>,
-    /// Its transaction keeps the rows locked, which may be all that the query is for.
-    pub(in crate::explain) is_locking: bool,
+    /// It's a locking read, or a `SELECT *` of which another column is used. That may be all that it's for.
+    pub(in crate::explain) has_other_use: bool,
 }
 
-/// The first one that isn't a locking read, or else the first that is.
+/// The first one without another use, or else the first that has one.
 pub(in crate::explain) fn unused_result(
     plan: &Plan,
     rejecting_lines: &RejectingLines,
@@ -46,14 +46,12 @@ pub(in crate::explain) fn unused_result(
                 .filter(|name| !used.contains(name))
                 .last()
                 .or_else(|| select.changing_column_of_star());
-            all.push(UnusedResult {
-                line: query.line(),
-                column,
-                is_locking: select.keeps_rows_locked(),
-            });
+            let has_other_use =
+                select.keeps_rows_locked() || query.statement.has_star() && !used.is_empty();
+            all.push(UnusedResult { line: query.line(), column, has_other_use });
         }
     }
-    all.into_iter().min_by_key(|unused| unused.is_locking)
+    all.into_iter().min_by_key(|unused| unused.has_other_use)
 }
 
 struct Select<'q> {
