@@ -227,7 +227,8 @@ impl Report {
                 self.hints.push(Hint::NeverExpires(line));
             }
         }
-        if let Some(unused) = unused_result(engine.plan(), &self.rejecting_lines) {
+        let RejectingLines { no_row, violation, .. } = &self.rejecting_lines;
+        if let Some(unused) = unused_result(engine.plan(), no_row, violation) {
             self.note_unused_result(unused);
         }
         self.hints.extend(hints(engine, judge, probe, self.settings, self.example.as_ref()));

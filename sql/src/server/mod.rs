@@ -18,6 +18,7 @@ mod lock_timeout;
 mod named_locks;
 mod order;
 mod recorder;
+mod replace;
 mod runner;
 mod scratch;
 mod script;

@@ -4,7 +4,7 @@
 //! user's application. A check therefore uses names of its own. PostgreSQL's advisory locks already
 //! belong to one database.
 
-use super::{definitions::statements, text::replace_tokens};
+use super::{definitions::statements, replace::replace_tokens};
 use crate::{
     rule::{plan::Query, rows::Rows},
     script::{

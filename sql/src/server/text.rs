@@ -4,14 +4,15 @@ use super::{
     clocks::{CATALOG, has_name, is_clock},
     definitions::{has_code_in_strings, quoted_text},
     named_locks::LockNames,
+    replace::replace_tokens,
 };
 use crate::script::{
-    lex::{Dialect, Kind, Token, after, spans},
+    lex::{Dialect, Kind, Token, after},
     mistake::{Mistake, Problem},
     statement::Statement,
     value::{Value, Values},
 };
-use std::{collections::BTreeMap, ops::Range};
+use std::collections::BTreeMap;
 
 /// On PostgreSQL, it has a function in place of each clock.
 pub(super) const CLOCK_SCHEMA: &str = "fencelab_clock";
@@ -106,27 +107,6 @@ pub(super) fn with_row_count(text: &str, count: i64) -> String {
     replace_tokens(text, Dialect::Mysql, |tokens, place| {
         after(&tokens[place..], "ROW_COUNT ( )").map(|_| (3, format!("({count})")))
     })
-}
-
-/// `replace` gets all tokens and a place. It may say how many of them give way there, and to what.
-pub(super) fn replace_tokens(
-    text: &str,
-    dialect: Dialect,
-    replace: impl Fn(&[Token], usize) -> Option<(usize, String)>,
-) -> String {
-    let (tokens, bytes): (Vec<Token>, Vec<Range<usize>>) = spans(Some(dialect), text).unzip();
-    let mut result = String::new();
-    let mut copied = 0;
-    for place in 0..tokens.len() {
-        if bytes[place].start >= copied
-            && let Some((count, replacement)) = replace(&tokens, place)
-        {
-            result += &text[copied..bytes[place].start];
-            result += &replacement;
-            copied = bytes[place + count - 1].end;
-        }
-    }
-    result + &text[copied..]
 }
 
 impl Value {

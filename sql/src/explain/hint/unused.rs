@@ -1,7 +1,6 @@
 //! Finds a query whose `if` has stayed behind in the application's code.
 
 use crate::{
-    explain::report::RejectingLines,
     rule::plan::{Plan, Query, is_same_transaction},
     script::{
         columns::{assignments, length_until},
@@ -23,16 +22,18 @@ pub(in crate::explain) struct UnusedResult {
     pub(in crate::explain) has_other_use: bool,
 }
 
-/// The first one without another use, or else the first that has one.
+/// The first one without another use, or else the first that has one. The lines are those that have
+/// stopped a worker in some order.
 pub(in crate::explain) fn unused_result(
     plan: &Plan,
-    rejecting_lines: &RejectingLines,
+    no_row_lines: &BTreeSet<u32>,
+    error_lines: &BTreeSet<u32>,
 ) -> Option<UnusedResult> {
     let mut all = Vec::new();
     for (place, query) in plan.queries.iter().enumerate() {
         // A routine can stop its worker by raising an error.
-        let has_raised = query.code.len() > 1 && rejecting_lines.violation.contains(&query.line());
-        let has_stopped = has_raised || rejecting_lines.no_row.contains(&query.line());
+        let has_raised = query.code.len() > 1 && error_lines.contains(&query.line());
+        let has_stopped = has_raised || no_row_lines.contains(&query.line());
         if query.may_write || query.takes_lock || has_stopped {
             continue;
         }
