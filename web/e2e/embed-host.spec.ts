@@ -98,6 +98,41 @@ test("a self-test fits its content, without the site's menu and footer", async (
   }
 });
 
+const PARTS = {
+  quiz: { attributes: 'lesson="02-timeline" name="check"', buttons: ["I don't know", "Next question"] },
+  "self-test": { attributes: 'lesson="self-test"', buttons: ["I don't know"] },
+};
+
+for (const [what, { attributes, buttons }] of Object.entries(PARTS)) {
+  test(`on a phone, the next question of a ${what} starts in view`, async ({ page, course, baseURL }) => {
+    await page.setViewportSize({ width: 360, height: 600 });
+    const text = '<div style="height: 1500px"></div>';
+    const frame = await course.open(text + host(baseURL, attributes) + text);
+    await ready(page);
+    expect(await page.evaluate("scrollY")).toBe(0);
+
+    for (const name of buttons) {
+      await expectFitting(page, frame);
+      const button = frame.getByRole("button", { name });
+      await button.evaluate((element) => element.scrollIntoView({ block: "center" }));
+      await button.press("Enter");
+    }
+    await expectFitting(page, frame);
+    await expect(frame.locator(".fl-title:visible")).toContainText("2");
+    await expect(frame.locator(".fl-title:visible")).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test("a high plain frame brings its next question into view, too", async ({ page, course, baseURL }) => {
+  await page.setViewportSize({ width: 360, height: 600 });
+  const frame = await course.open(`<iframe width="100%" height="2500" src="${baseURL}/en/self-test/"></iframe>`);
+  const button = frame.locator("[data-awake]").getByRole("button", { name: "I don't know" });
+  await button.evaluate((element) => element.scrollIntoView());
+  await button.press("Enter");
+  await expect(frame.locator(".fl-title:visible")).toContainText("2");
+  await expect(frame.locator(".fl-title:visible")).toBeInViewport({ ratio: 1 });
+});
+
 test("a whole lesson takes its height from CSS, and doesn't grow with the window", async ({
   page,
   course,

@@ -1,9 +1,10 @@
 // The instructor page: what it gives to copy works on another site, and its tests have one right answer to each question.
-import { expect, type Page } from "@playwright/test";
+import { expect, type FrameLocator, type Page } from "@playwright/test";
 import { parse, type MultipleChoice } from "gift-pegjs";
 import { readFile } from "node:fs/promises";
 import { test } from "./course";
 import { otherRule, LANGS, WORDS, type Lang } from "./lesson";
+import { IS_WHOLE } from "./sample";
 import { download, itemsOf } from "./scorm-package";
 
 const SAID = {
@@ -82,6 +83,88 @@ for (const lang of LANGS) {
     await page.getByRole("button", { name: words.printKey }).click();
     await expect(page.locator(".sheet-key")).toBeVisible();
   });
+}
+
+test.describe("what the page gives to paste", () => {
+  test.use({ permissions: ["clipboard-read", "clipboard-write"] });
+
+  for (const button of [SAID.en.page, SAID.en.lms]) {
+    test(`${button}: a wrong answer in the preview, or in another copy, doesn't count`, async ({ page, course }) => {
+      const answer = async (frame: FrameLocator, option: string): Promise<void> => {
+        await frame.locator(`[data-awake] input[value=${option}]`).check();
+        await frame.getByRole("button", { name: "Check" }).click();
+      };
+      await page.goto("/en/teach/");
+      const first = await copied(page, "02-timeline/renewed-and-checked", button);
+      await answer(page.frameLocator(".preview iframe"), "fresh");
+      await page.getByRole("button", { name: "Copied" }).click();
+      const second = await page.evaluate(() => navigator.clipboard.readText());
+
+      const listener = "<script>scores = []; onmessage = ({ data }) => 'score' in data && scores.push(data.score)</script>";
+      const frames = await course.open(listener + first + second, "here");
+      await answer(frames.first(), "database");
+      await page.locator("iframe").last().scrollIntoViewIfNeeded();
+      await answer(frames.last(), "fresh");
+      await expect.poll(() => page.evaluate("scores")).toEqual([1, 0]);
+    });
+  }
+
+  // With FENCELAB_SWEEPS=whole, this tries every part that has a score or a guess.
+  for (const lang of LANGS) {
+    test(`${lang}: a frame for an LMS shows each question's buttons on a phone`, async ({ page, context }) => {
+      test.setTimeout(IS_WHOLE ? 1_200_000 : 120_000);
+      await page.goto(`/${lang}/teach/`);
+      const phone = await context.newPage();
+      await phone.setViewportSize({ width: 320, height: 2_400 });
+      await phone.goto(`/${lang}/glossary/`);
+      await expect(page.locator(".preview iframe")).toBeAttached();
+
+      let tried = 0;
+      for (const group of await page.locator("[name=group] option").allTextContents()) {
+        await page.locator("[name=group]").selectOption(group);
+        const offers = page.locator("[name=embed] option:is([data-scored], [value*='/predict-'])");
+        for (const offer of await offers.evaluateAll((all: HTMLOptionElement[]) => all.map(({ value }) => value))) {
+          const isLesson = /^\d[^/]*$/.test(offer);
+          if (isLesson || !(IS_WHOLE || ONE_OF_EACH_KIND.includes(offer))) continue;
+          await page.bringToFront();
+          await page.locator("[name=embed]").selectOption(offer);
+          await page.getByRole("button", { name: SAID[lang].lms }).click();
+          const html = await page.evaluate(() => navigator.clipboard.readText());
+          await phone.bringToFront();
+          await expectButtonsInFrame(phone, html);
+          tried += 1;
+        }
+      }
+      expect(tried).toBeGreaterThanOrEqual(ONE_OF_EACH_KIND.length);
+    });
+  }
+});
+
+const ONE_OF_EACH_KIND = ["02-timeline/renewed-and-checked", "02-timeline/check", "self-test", "levels/invoices", "levels/sql-price"];
+
+async function expectButtonsInFrame(phone: Page, html: string): Promise<void> {
+  await phone.locator("body").evaluate((body, frame) => {
+    body.innerHTML = frame;
+    body.style.padding = "0 16px";
+  }, html);
+  const frame = phone.frameLocator("iframe");
+  const island = frame.locator(":is(fencelab-quiz, fencelab-level)[data-awake]");
+  const expectAllShown = async (): Promise<void> => {
+    await expect(island.locator("button:visible").first()).toBeVisible();
+    const hidden = await island.evaluate((element) => element.getBoundingClientRect().bottom + scrollY - innerHeight);
+    expect(hidden, html).toBeLessThanOrEqual(0);
+  };
+
+  await expectAllShown();
+  for (const step of (await island.locator(".fl-progress button").all()).slice(1)) {
+    await step.click();
+    await expectAllShown();
+  }
+  const skip = island.locator(".fl-self-test [name=skip]");
+  for (const button of (await skip.all()).slice(0, -1)) {
+    await button.click();
+    await expectAllShown();
+  }
 }
 
 test("the students' sheets and the answer key are separate, on paper and as files", async ({ page }) => {

@@ -29,7 +29,9 @@ declare global {
     "fencelab-level-screen": CustomEvent<null>;
     // A self-test or the review does.
     "fencelab-quiz-screen": CustomEvent<null>;
-    // The interview does.
+    // A quiz shows the start of a question. web/loader/islands/question-steps.ts sends it.
+    "fencelab-question-start": CustomEvent<null>;
+    // The interview shows another screen.
     "fencelab-interview-screen": CustomEvent<null>;
     // The reader of a level wants this text copied, or this program opened in the lab.
     "fencelab-level-copy": CustomEvent<string>;

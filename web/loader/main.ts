@@ -39,7 +39,7 @@ if (isGuest) {
 async function connectToHost(): Promise<boolean> {
   try {
     const { start } = await import("./frame/frame");
-    shuffleStatic(start(tools));
+    shuffleStatic(await start(tools));
     return true;
   } catch (error) {
     console.error(error);

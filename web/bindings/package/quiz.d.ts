@@ -40,7 +40,10 @@ export interface FencelabQuizEventMap extends HTMLElementEventMap {
 export interface FencelabQuiz extends HTMLElement {
   /** The quiz's Markdown. Another text starts a new attempt. */
   text: string;
-  /** The attempt, as a text to save. Set it to restore that attempt, or to `null` to start again. */
+  /**
+   * The attempt, as a text to save. Set it to restore that attempt, or to `null` to start again. Restored answers are
+   * scored by today's keys, and answers to other questions don't count.
+   */
   get state(): string;
   set state(state: string | null | undefined);
   /** What the last `score` event said, or would say. `undefined` until the quiz is ready. */

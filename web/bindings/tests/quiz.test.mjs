@@ -206,6 +206,54 @@ test("a stored state opens, also if it's set before the script has run", async (
   assert.equal(await quiz.locator("[data-item=counter]").getAttribute("data-chosen"), "wrong");
 });
 
+const PICK = "Who tells the holder?\n- [ ] The lock\n- [x] Nobody\n- [ ] The store";
+
+test("a restored answer shows and scores by the key that's there, and only for its own question", async (context) => {
+  const { quizzes: quiz } = await open(context, `<fencelab-quiz>${PICK}</fencelab-quiz>${SCRIPT}`);
+  await answer(quiz, "b");
+  const state = await quiz.evaluate((element) => element.state);
+  for (const [text, chosen, score] of [
+    ["Who tells the holder?\n- [x] The lock\n- [ ] Nobody\n- [ ] The store", "wrong", 0],
+    ["Who tells\nthe holder?\n- [x] Nobody\n- [ ] The store\n- [ ] The lock", "right", 1],
+    [PICK.replace("the holder", "the store"), null, 0],
+  ]) {
+    await set(quiz, { state: null });
+    await set(quiz, { text, state });
+    assert.equal(await quiz.locator("[data-item]").getAttribute("data-chosen"), chosen, text);
+    assert.deepEqual(await quiz.evaluate(({ score }) => [score.score, score.answered]), [score, chosen ? 1 : 0], text);
+  }
+});
+
+test("on the readme's page, a second tab doesn't replace a wrong first answer", async (context) => {
+  const reader = await browser.newContext();
+  context.after(() => reader.close());
+  const html = example('<fencelab-quiz id="week7"');
+  await reader.route("http://localhost/**", (route) => {
+    const { pathname } = new URL(route.request().url());
+    return route.fulfill(
+      pathname.endsWith(".js") ? { path: join(place, pathname) } : { contentType: "text/html", body: html },
+    );
+  });
+  const quizAt = async (path) => {
+    const tab = await reader.newPage();
+    await tab.goto(`http://localhost/${path}`);
+    await hasStatus(tab.locator("fencelab-quiz"), "ready");
+    return tab.locator("fencelab-quiz");
+  };
+  const [first, second, otherPage] = [
+    await quizAt("quiz.html"),
+    await quizAt("quiz.html#end"),
+    await quizAt("other.html"),
+  ];
+
+  await answer(first, "safe");
+  await second.getByRole("button", { name: "Try again" }).click();
+  await answer(second, "expires");
+  for (const quiz of [first, second, await quizAt("quiz.html")])
+    assert.deepEqual(await quiz.evaluate(({ score }) => [score.score, score.answered]), [0, 1]);
+  assert.equal(await otherPage.evaluate(({ score }) => score.answered), 0);
+});
+
 test("code blocks start when the page asks, also beside the element's own script", async (context) => {
   const plain = new MarkdownIt().render(
     `${WRONG_KEY}\n${HOSTILE}\n\`\`\`timeline\n${LATE}\n\`\`\`\n\`\`\`sh\nls\n\`\`\``,

@@ -1,87 +1,122 @@
-// A reader's answers to a <fencelab-quiz>: their score, and the `state` that a page can keep.
+// A reader's answers to a <fencelab-quiz>: their score, and the `state` that a page can keep. A state says what was
+// chosen, and never whether that was right, because the quiz may have changed since.
 
 import type { FencelabScore } from "fencelab/quiz";
+import { type Answer, answersTo, newAnswer, optionMark, optionOf, type Try } from "./answers";
+import { type AnswerV1, isAnswerV1, upgraded } from "./answers-v1";
+import { isRight, type Question } from "./reading";
 
-const VERSION = 1;
+type State = { version: 2; seed: string; answers: Answer[] } | { version: 1; seed: string; answers: AnswerV1[] };
 
-interface KeptAnswer {
+// What the module shows as a question's answer.
+export interface ShownAnswer {
   question: string;
-  // The last option that was checked. `null` is "I don't know".
+  // `null` is "I don't know".
   option: string | null;
-  firstCorrect: boolean;
-  everCorrect: boolean;
 }
 
 export class QuizAttempt {
+  // Answers to questions that the quiz doesn't have stay in it, but don't count.
+  #state: State = { version: 2, seed: Math.random().toString(36).slice(2), answers: [] };
+
   // Decides the order of the options, unless the page does.
-  #seed = Math.random().toString(36).slice(2);
-  // Those to a question that the quiz no longer has stay, but don't count.
-  #answers: KeptAnswer[] = [];
-
   get seed(): string {
-    return this.#seed;
-  }
-
-  get answers(): readonly KeptAnswer[] {
-    return this.#answers;
+    return this.#state.seed;
   }
 
   get state(): string {
-    return JSON.stringify({ version: VERSION, seed: this.#seed, answers: this.#answers });
+    return JSON.stringify(this.#state);
+  }
+
+  // The state without its seed, which each tab draws for itself.
+  get history(): string {
+    return JSON.stringify(this.#state.answers);
   }
 
   // Returns `false`, and changes nothing, if that's no state. An empty one forgets all answers.
-  restore(state: string): boolean {
-    if (state === "") {
-      this.#answers = [];
-      return true;
-    }
-    const { version, seed, answers } = parsed(state);
-    if (version !== VERSION || typeof seed !== "string" || !Array.isArray(answers) || !answers.every(isAnswer))
-      return false;
-    this.#seed = seed;
-    this.#answers = answers;
-    return true;
+  restore(text: string): boolean {
+    const state: State | undefined = text === "" ? { version: 2, seed: this.seed, answers: [] } : parsed(text);
+    if (state) this.#state = state;
+    return state !== undefined;
   }
 
-  record(question: string, option: string | undefined, isCorrect: boolean): void {
-    let answer = this.#answerTo(question);
-    if (!answer) {
-      answer = { question, option: null, firstCorrect: isCorrect, everCorrect: false };
-      this.#answers.push(answer);
-    }
-    answer.option = option ?? null;
-    answer.everCorrect ||= isCorrect;
+  record(questions: Question[], id: string, option: string | undefined): void {
+    const question = questions.find((candidate) => candidate.id === id);
+    if (!question) return;
+
+    const all = this.#answers(questions);
+    const earlier = answersTo(questions, all).get(question);
+    const choice = question.choices.find((candidate) => candidate.id === option);
+    const tries = [...triesAt(question, earlier), choice ? optionMark(choice) : null];
+    // Of the tries between the first and the last, it only matters which options they had.
+    const needed = tries.filter((given, place) => tries.indexOf(given) === place || place === tries.length - 1);
+    const answers = [...all.filter((answer) => answer !== earlier), newAnswer(question, needed)];
+    this.#state = { version: 2, seed: this.seed, answers };
   }
 
-  score(questions: string[], firstCounts: boolean): FencelabScore {
-    const answers = questions.flatMap((question) => this.#answerTo(question) ?? []);
-    const right = answers.filter((answer) => (firstCounts ? answer.firstCorrect : answer.everCorrect));
+  score(questions: Question[], firstCounts: boolean): FencelabScore {
+    const answered = this.#answered(questions);
+    const right = answered.filter(({ question, tries }) => isRightTry(question, counted(question, tries, firstCounts)));
     return {
       score: right.length / questions.length,
       questions: questions.length,
-      answered: answers.length,
-      complete: answers.length === questions.length,
+      answered: answered.length,
+      complete: answered.length === questions.length,
     };
   }
 
-  #answerTo(question: string): KeptAnswer | undefined {
-    return this.#answers.find((answer) => answer.question === question);
+  // Each question shows the try that its score comes from. A state of version 1 names only its last try.
+  shown(questions: Question[], firstCounts: boolean): ShownAnswer[] {
+    return this.#answered(questions).map(({ question, tries }) => {
+      const given = this.#state.version === 1 ? tries.at(-1) : counted(question, tries, firstCounts);
+      return { question: question.id, option: optionOf(question, given)?.id ?? null };
+    });
+  }
+
+  #answered(questions: Question[]): { question: Question; tries: Try[] }[] {
+    const answers = answersTo(questions, this.#answers(questions));
+    const all = questions.map((question) => ({ question, tries: triesAt(question, answers.get(question)) }));
+    return all.filter(({ tries }) => tries.length > 0);
+  }
+
+  #answers(questions: Question[]): Answer[] {
+    const state = this.#state;
+    return state.version === 1 ? upgraded(state.answers, questions) : state.answers;
   }
 }
 
-function parsed(state: string): Record<string, unknown> {
+const isRightTry = (question: Question, given: Try | undefined): boolean => {
+  const choice = optionOf(question, given);
+  return choice !== undefined && isRight(choice);
+};
+
+// If the option that the reader chose last is gone, the question is as it was before that try.
+function triesAt(question: Question, answer: Answer | undefined): Try[] {
+  const tries = [...(answer?.tries ?? [])];
+  while (tries.length > 0 && tries.at(-1) !== null && !optionOf(question, tries.at(-1))) tries.pop();
+  return tries;
+}
+
+function counted(question: Question, tries: Try[], firstCounts: boolean): Try | undefined {
+  if (firstCounts) return tries[0];
+  return tries.find((given) => isRightTry(question, given)) ?? tries.at(-1);
+}
+
+function parsed(text: string): State | undefined {
   try {
-    return Object(JSON.parse(state));
+    const { version, seed, answers } = Object(JSON.parse(text));
+    if (typeof seed !== "string" || !Array.isArray(answers)) return undefined;
+    if (version === 1 && answers.every(isAnswerV1)) return { version, seed, answers };
+    return version === 2 && answers.every(isAnswer) ? { version, seed, answers } : undefined;
   } catch {
-    return {};
+    return undefined;
   }
 }
 
-function isAnswer(value: unknown): value is KeptAnswer {
-  const { question, option, firstCorrect, everCorrect } = Object(value);
-  const hasOption = option === null || typeof option === "string";
-  return (
-    typeof question === "string" && hasOption && typeof firstCorrect === "boolean" && typeof everCorrect === "boolean"
-  );
+function isAnswer(value: unknown): value is Answer {
+  const { id, words, options, tries } = Object(value);
+  const isText = (part: unknown): boolean => typeof part === "string";
+  const hasOptions = Array.isArray(options) && options.every(isText);
+  const hasTries = Array.isArray(tries) && tries.every((given) => given === null || isText(given));
+  return isText(id) && isText(words) && hasOptions && hasTries;
 }

@@ -18,6 +18,7 @@ import { loadModule } from "../module";
 import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "../shadow";
 import { ShadowStyle } from "../style";
 import { QuizAttempt } from "./attempt";
+import { OtherTabs, type Step } from "./other-tabs";
 import { asMistake, type Question, type Reading } from "./reading";
 import { wordsIn } from "./words";
 
@@ -44,8 +45,11 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   #answeredText: string | undefined;
   // All that the quiz was drawn from.
   #drawnFrom: string | undefined;
-  // The ids of its questions, once those are read.
-  #questions: string[] | undefined;
+  // Its questions, once those are read.
+  #questions: Question[] | undefined;
+  // Whether the page has ever set `state`. If it keeps no attempt, each tab has its own.
+  #isKept = false;
+  #otherTabs: OtherTabs | undefined;
   #updateTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor() {
@@ -73,6 +77,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   }
 
   set state(state: string | null | undefined) {
+    this.#isKept = true;
     const before = this.state;
     if (!this.#attempt.restore(String(state ?? ""))) {
       console.warn(`<fencelab-quiz>: ${wordsIn(this.#isChinese).badState}`, state);
@@ -92,6 +97,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     adoptProperty(this, "text");
     adoptProperty(this, "state");
     addEventListener("fencelab-panic", this.#showPanic);
+    if (CAN_DRAW) this.#otherTabs = new OtherTabs(this.id, this.#followOtherTab);
     if (this.#drawnFrom === undefined && this.hasAttribute("text")) this.#root.append(this.#printed);
     this.#applyTheme();
     this.#updateSoon();
@@ -99,6 +105,8 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   disconnectedCallback(): void {
     removeEventListener("fencelab-panic", this.#showPanic);
+    this.#otherTabs?.close();
+    this.#otherTabs = undefined;
     this.#updateSoon();
   }
 
@@ -184,8 +192,13 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
     if ((this.#answeredText ?? text) !== text) this.#attempt.restore("");
     this.#answeredText = text;
-    this.#questions = questions.map((question) => question.id);
-    const props = { isChinese, questions: questions.map(this.#shuffled), answers: this.#attempt.answers };
+    this.#questions = questions;
+    this.#mount(module, questions);
+  }
+
+  #mount(module: QuizModule, questions: Question[]): void {
+    const answers = this.#attempt.shown(questions, this.#firstCounts);
+    const props = { isChinese: this.#isChinese, questions: questions.map(this.#shuffled), answers };
     this.#island = module.mount_quiz(this.#page.appendChild(make("div")), props);
     // The page's font may still be on its way.
     void this.ownerDocument.fonts.ready.then(() => fitLabels(this.#page));
@@ -218,9 +231,25 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   readonly #reportAnswer = (event: Event): void => {
     const answer = (event as CustomEvent<FencelabAnswer>).detail;
-    this.#attempt.record(answer.question, answer.option, answer.correct);
+    const before = this.#attempt.history;
+    this.#attempt.record(this.#questions ?? [], answer.question, answer.option);
+    this.#otherTabs?.tell({ before, state: this.state });
     const { score } = this;
     this.dispatchEvent(new CustomEvent("answer", { detail: answer, bubbles: true }));
     this.dispatchEvent(new CustomEvent("score", { detail: score, bubbles: true }));
+  };
+
+  // A tab with other answers has another attempt, perhaps another reader's. The status stays `ready`, or else a page
+  // that restores its state at `fencelab-ready` might bring back the one from before this answer.
+  readonly #followOtherTab = async ({ before, state }: Step): Promise<void> => {
+    if (!this.#isKept || before !== this.#attempt.history) return;
+    this.#attempt.restore(state);
+    if (!this.#island) return;
+
+    const module = (await loadModule()) as QuizModule;
+    if (!this.#island || !this.#questions) return;
+    this.#island.destroy();
+    this.#page.replaceChildren();
+    this.#mount(module, this.#questions);
   };
 }

@@ -12,8 +12,21 @@ export interface Reading {
 // Scripts need only these fields. The others go back to the module as they are.
 export interface Question {
   id: string;
-  choices: { id: string; text: string }[];
+  stem: string;
+  claim: { code: string; says: string } | null;
+  choices: Choice[];
 }
+
+export interface Choice {
+  id: string;
+  text: string;
+  // "right" for the option with the `[x]`.
+  claim: string;
+  // In a claim, whether the option says yes.
+  agrees: boolean | null;
+}
+
+export const isRight = (choice: Choice): boolean => choice.claim === "right";
 
 export interface PrintedQuestion {
   title: string;

@@ -5,7 +5,6 @@ import { pack, unpack } from "../link/codec";
 import { all, type Entry, keepAll, LEVEL, PREFIX, saysSolved } from "../page/kept";
 import { unlistedQuestions } from "./attempt-v1";
 import type { EmbedAnswers } from "./embed-answers";
-import { firstAnswer, keepFirstAnswer } from "./first-answers";
 import { keysOf, replaceStorage } from "./page-storage";
 
 // SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
@@ -42,7 +41,8 @@ export class Attempt {
   readonly #newKeys = new Set<string>();
   readonly #prefix: string;
   #isApart = false;
-  // What was answered in this embed on earlier visits. That counts until a system gives its state.
+  // What was answered in this embed on earlier visits. That counts until a system gives its state, since it may be
+  // another student's.
   #inBrowser: EmbedAnswers | undefined;
   // The questions that the attempt began with. It keeps them, however the lesson changes.
   #began: string[];
@@ -86,7 +86,7 @@ export class Attempt {
     if (isFirst) this.firstAnswers.set(question, { isRight, code });
 
     const isOnce = this.questions.once.includes(question);
-    if (isOnce && !this.#isApart) keepFirstAnswer(this.lesson, question, isRight);
+    if (isOnce) this.#inBrowser?.keepFirstAnswer(question, isRight);
     if (isRight && !(isOnce && this.#answered.has(question))) this.#right.add(question);
     this.#answered.add(question);
     if (this.#right.has(question)) this.#inBrowser?.keepRight(question);
@@ -120,9 +120,8 @@ export class Attempt {
     );
   }
 
-  // Once a system has given its state, the browser's memory doesn't matter: it may be of another student.
   #firstInBrowser(id: string): boolean | undefined {
-    return this.questions.once.includes(id) && !this.#isApart ? firstAnswer(this.lesson, id) : undefined;
+    return this.questions.once.includes(id) ? this.#inBrowser?.firstAnswer(id) : undefined;
   }
 
   get isComplete(): boolean {

@@ -3,49 +3,58 @@
 
 import { earlierTasks } from "../course/earlier-quiz";
 import { LEVEL, PREFIX, saysSolved } from "../page/kept";
-import { firstAnswer } from "./first-answers";
+import type { Questions } from "./attempt";
+import { type EmbedV1, entriesV1 } from "./embed-answers-v1";
 import { type Entries, keysOf, type QuestionKeys, replaceStorage } from "./page-storage";
-
-// The ids of the questions that a page shows, and of those that it can show as well.
-interface Available {
-  current: string[];
-  spare: string[];
-}
+import { ownPlace } from "./place";
 
 // Not below the prefix of progress, so that a progress file doesn't bring answers that the host never heard of.
 const SCOPE_PREFIX = "fencelab:embed:";
 
-const firstAnswerCounts = (): boolean => document.querySelector("[data-attempts=first]") !== null;
+interface EmbedQuestion extends QuestionKeys {
+  // Whether only its first answer counts.
+  isOnce: boolean;
+}
 
 export class EmbedAnswers implements Entries {
   // The questions that the attempt in this browser began with.
   readonly began: string[];
-  private readonly questions: QuestionKeys[];
+  readonly #questions: EmbedQuestion[];
+  readonly #lesson: string;
+  // What the keys of this embed's entries begin with. The rest of such a key is the entry's name.
+  readonly #scope: string;
+  // Stands in for the embed's entries until it saves its first one.
+  readonly #inherited: Map<string, string>;
+  // All that a self-test stores is one attempt, which mustn't get mixed with the site's.
+  readonly #isSelfTest = document.querySelector(".fl-self-test") !== null;
 
   private constructor(
     private readonly storage: Storage,
-    // What the keys of this embed's entries begin with.
-    private readonly scope: string,
-    private readonly lesson: string,
-    { current, spare }: Available,
-    // Whether the embed is a lesson's whole page. No other had several questions when attempts weren't listed.
-    isLesson: boolean,
+    page: string,
+    lesson: string,
+    { current, spare, once }: Questions,
   ) {
-    const began = this.#listedQuestions() ?? (isLesson ? this.#unlistedQuestions(lesson, { current, spare }) : current);
+    // Not every browser names the host.
+    const host = location.ancestorOrigins?.[0] ?? "";
+    const embed: EmbedV1 = [host, page, lesson, document.querySelector("[data-attempts=first]") !== null];
+    this.#lesson = lesson;
+    this.#scope = `${SCOPE_PREFIX}${JSON.stringify([...embed, ownPlace()])}:`;
+    this.#inherited = entriesV1(storage, embed);
+
+    // Only a lesson's whole page had several questions when attempts weren't listed.
+    const listed = this.#own("questions")?.split("\t");
+    const began = listed ?? (page.startsWith("embed/") ? current : this.#unlistedQuestions(current, spare));
     // If none of them is left, the lesson is a new one.
     this.began = began.some((id) => current.includes(id) || spare.includes(id)) ? began : current;
-    this.questions = this.began.map((question) => keysOf(lesson, question));
+    this.#questions = this.began.map((id) => ({ ...keysOf(lesson, id), isOnce: once.includes(id) }));
   }
 
   // Puts the embed's answers in place of the page's storage. Returns nothing if storage is blocked.
-  static install(page: string, lesson: string, questions: Available): EmbedAnswers | undefined {
-    // Not every browser names the host.
-    const host = location.ancestorOrigins?.[0] ?? "";
-    const scope = `${SCOPE_PREFIX}${JSON.stringify([host, page, lesson, firstAnswerCounts()])}:`;
+  static install(page: string, lesson: string, questions: Questions): EmbedAnswers | undefined {
     try {
       // Some web views have `null` in place of storage.
       if (!localStorage) return undefined;
-      const answers = new EmbedAnswers(localStorage, scope, lesson, questions, !page.startsWith("embed/"));
+      const answers = new EmbedAnswers(localStorage, page, lesson, questions);
       replaceStorage(answers);
       return answers;
     } catch {
@@ -53,47 +62,59 @@ export class EmbedAnswers implements Entries {
     }
   }
 
-  #listedQuestions(): string[] | undefined {
-    return this.#own("questions")?.split("\t");
+  // Has islands hear of this embed's work in another tab, and not of work on the site or in other embeds.
+  followOtherTabs(): void {
+    let isForwarding = false;
+    const filter = (event: StorageEvent): void => {
+      const { key, newValue } = event;
+      if (key === null || isForwarding) return;
+      if (this.#questionOf(key)) event.stopImmediatePropagation();
+      if (!key.startsWith(this.#scope)) return;
+
+      isForwarding = true;
+      dispatchEvent(new StorageEvent("storage", { key: key.slice(this.#scope.length), newValue }));
+      isForwarding = false;
+    };
+    addEventListener("storage", filter, { capture: true });
   }
 
   // Up to 6db2e749, an attempt didn't list its questions.
-  #unlistedQuestions(lesson: string, { current, spare }: Available): string[] {
-    const isBegun = (id: string): boolean => this.#isBegun(lesson, id);
+  #unlistedQuestions(current: string[], spare: string[]): string[] {
+    const isBegun = (id: string): boolean => this.#isBegun(id);
     if (![...current, ...spare].some(isBegun)) return current;
-    return earlierTasks(lesson) ?? [...current, ...spare.filter(isBegun)];
+    return earlierTasks(this.#lesson) ?? [...current, ...spare.filter(isBegun)];
   }
 
   // "Try again" deletes an answer, but leaves the first answer and an exercise's text.
-  #isBegun(lesson: string, question: string): boolean {
-    const { answer, beside } = keysOf(lesson, question);
-    if (this.wasRight(question) || this.#own(answer) !== undefined || this.#own(beside) !== undefined) return true;
-
-    // All embeds share their first answers.
-    const hasFirstAnswer = firstAnswerCounts() && firstAnswer(lesson, question) !== undefined;
-    return hasFirstAnswer && !this.#isBegunInOtherEmbed(question, answer);
-  }
-
-  #isBegunInOtherEmbed(question: string, answerKey: string): boolean {
-    const keys = Object.keys(this.storage).filter((key) => key.startsWith(SCOPE_PREFIX) && !key.startsWith(this.scope));
-    const lists = keys.filter((key) => key.endsWith(":questions"));
-    const isListed = lists.some((key) => this.#onSite(key)?.split("\t").includes(question));
-    return isListed || keys.some((key) => key.endsWith(answerKey));
+  #isBegun(question: string): boolean {
+    const { answer, beside } = keysOf(this.#lesson, question);
+    const names = [answer, beside, `right:${question}`, `first:${question}`];
+    return names.some((name) => this.#own(name) !== undefined);
   }
 
   get hidesAnswers(): boolean {
-    return this.questions.some((question) => this.#isAnsweredOnlyElsewhere(question));
+    return this.#questions.some((question) => this.#isAnsweredOnlyElsewhere(question));
   }
 
   wasRight(question: string): boolean {
-    return this.storage.getItem(`${this.scope}right:${question}`) !== null;
+    return this.#own(`right:${question}`) !== undefined;
   }
 
   // An earlier release has marked only right answers, and a level's entry may be no answer yet.
   wasAnswered(question: string): boolean {
-    const { answer } = keysOf(this.lesson, question);
+    const { answer } = keysOf(this.#lesson, question);
     const isStored = !answer.startsWith(PREFIX + LEVEL) && this.#own(answer) !== undefined;
     return isStored || this.wasRight(question) || this.#own(`wrong:${question}`) !== undefined;
+  }
+
+  // Whether the first answer was right, if there was one.
+  firstAnswer(question: string): boolean | undefined {
+    const kept = this.#own(`first:${question}`);
+    return kept === undefined ? undefined : kept === "true";
+  }
+
+  keepFirstAnswer(question: string, isRight: boolean): void {
+    this.#mark(`first:${question}`, String(this.firstAnswer(question) ?? isRight));
   }
 
   keepRight(question: string): void {
@@ -105,38 +126,57 @@ export class EmbedAnswers implements Entries {
     this.#mark(`wrong:${question}`);
   }
 
-  #mark(name: string): void {
+  #mark(name: string, value = ""): void {
     try {
-      this.storage.setItem(this.scope + name, "");
+      this.#begin();
+      this.storage.setItem(this.#scope + name, value);
     } catch {
       // Storage is full: the attempt remembers the answer while the page is open.
     }
   }
 
-  // Unfinished work from the site, such as half a script, goes on in the embed.
+  // Unfinished work from the site, such as half a script, goes on in the embed. Where the first answer counts, such
+  // work may already be past that answer.
   get(key: string): string | undefined {
     const question = this.#questionOf(key);
     if (!question) return this.#onSite(key);
-    return this.#own(key) ?? (this.#isAnsweredOnlyElsewhere(question) ? undefined : this.#onSite(key));
+    const isHidden = question.isOnce || this.#isAnsweredOnlyElsewhere(question);
+    return this.#own(key) ?? (isHidden ? undefined : this.#onSite(key));
   }
 
   set(key: string, value: string): void {
-    this.#listQuestionsBeforeChanging(key);
+    if (this.#questionOf(key)) this.#begin();
     for (const target of this.#targets(key)) this.storage.setItem(target, value);
   }
 
   delete(key: string): void {
-    if (this.#own(key) !== undefined) this.#listQuestionsBeforeChanging(key);
+    if (this.#own(key) !== undefined) this.#begin();
     for (const target of this.#targets(key)) this.storage.removeItem(target);
   }
 
-  #listQuestionsBeforeChanging(key: string): void {
-    if (this.#questionOf(key)) this.storage.setItem(`${this.scope}questions`, this.began.join("\t"));
+  keys(): string[] {
+    const names = this.#hasBegun ? this.#storedNames() : this.#inherited.keys();
+    const onSite = Object.keys(this.storage).filter((key) => !key.startsWith(SCOPE_PREFIX));
+    return [...new Set([...onSite, ...names])].filter((key) => this.get(key) !== undefined);
   }
 
-  keys(): string[] {
-    const own = this.questions.flatMap(({ answer, beside }) => [answer, beside]);
-    return [...new Set([...Object.keys(this.storage), ...own])].filter((key) => this.get(key) !== undefined);
+  #storedNames(): string[] {
+    const keys = Object.keys(this.storage).filter((key) => key.startsWith(this.#scope));
+    return keys.map((key) => key.slice(this.#scope.length));
+  }
+
+  // The list of questions goes last, so that the inherited entries stay in use if storage fills up halfway.
+  #begin(): void {
+    if (!this.#hasBegun) {
+      for (const [name, value] of this.#inherited) {
+        if (name !== "questions") this.storage.setItem(this.#scope + name, value);
+      }
+    }
+    this.storage.setItem(`${this.#scope}questions`, this.began.join("\t"));
+  }
+
+  get #hasBegun(): boolean {
+    return this.storage.getItem(`${this.#scope}questions`) !== null;
   }
 
   // Work in the embed also counts for the reader's progress on the site, but never replaces what was done there.
@@ -145,24 +185,39 @@ export class EmbedAnswers implements Entries {
     if (!question) return [key];
 
     // The mark lasts, because the embed's answer may come to equal the site's.
-    const apart = `${this.scope}apart:${question.answer}`;
-    const onSite = this.#onSite(key);
-    if (onSite !== undefined && onSite !== this.get(key)) this.storage.setItem(apart, "");
-    return this.storage.getItem(apart) === null ? [this.scope + key, key] : [this.scope + key];
+    const apart = `apart:${question.answer}`;
+    const differs = this.#differsFromSite(key);
+    if (differs) this.#mark(apart);
+    return differs || this.#own(apart) !== undefined ? [this.#scope + key] : [this.#scope + key, key];
   }
 
-  #isAnsweredOnlyElsewhere({ answer }: QuestionKeys): boolean {
+  #differsFromSite(key: string): boolean {
+    const differs = (name: string): boolean => this.#onSite(name) !== this.get(name);
+    if (!this.#isSelfTest) return this.#onSite(key) !== undefined && differs(key);
+    return [...Object.keys(this.storage), ...this.#storedNames()].some(
+      (name) => this.#isOfSelfTest(name) && differs(name),
+    );
+  }
+
+  #isAnsweredOnlyElsewhere({ answer, isOnce }: EmbedQuestion): boolean {
     const onSite = this.#onSite(answer);
     if (onSite === undefined || this.#own(answer) !== undefined) return false;
-    return answer.startsWith(PREFIX + LEVEL) ? saysSolved(onSite) : true;
+    return answer.startsWith(PREFIX + LEVEL) && !isOnce ? saysSolved(onSite) : true;
   }
 
-  #questionOf(key: string): QuestionKeys | undefined {
-    return this.questions.find(({ answer, beside }) => key === answer || key === beside);
+  // A self-test's first question stands for the whole test.
+  #questionOf(key: string): EmbedQuestion | undefined {
+    if (this.#isOfSelfTest(key)) return this.#questions[0];
+    return this.#questions.find(({ answer, beside }) => key === answer || key === beside);
   }
 
-  #own(key: string): string | undefined {
-    return this.storage.getItem(this.scope + key) ?? undefined;
+  #isOfSelfTest(key: string): boolean {
+    return this.#isSelfTest && key.startsWith(`${PREFIX}${this.#lesson}:`);
+  }
+
+  #own(name: string): string | undefined {
+    if (!this.#hasBegun) return this.#inherited.get(name);
+    return this.storage.getItem(this.#scope + name) ?? undefined;
   }
 
   #onSite(key: string): string | undefined {

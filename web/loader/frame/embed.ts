@@ -2,8 +2,10 @@
 // frame, fits its height, follows the page's theme, reports its status, and dispatches the events "answer", "score" and "change".
 
 import type { FencelabScore } from "fencelab/quiz";
+import { LentStorage } from "./lent-storage";
 import { isUnknownPart, notFoundMessage } from "./not-found";
 import { warnOfAttribute } from "./options";
+import { FRAME_NAME, leavePlace, takePlace } from "./place";
 import type { StatusMessage } from "./report-status";
 import { isEager, setStatus } from "./status";
 import { themeOf, watchColour } from "./theme";
@@ -14,7 +16,12 @@ declare const SITE_LANGS: string[];
 // The folder of this script is the root of the site.
 const root = new URL(".", (document.currentScript as HTMLScriptElement).src);
 
-const OPTIONS = ["workbench", "verdict", "theme", "attempts", "seed"];
+const OPTIONS = ["workbench", "verdict", "theme", "attempts", "seed", "place"];
+
+const lentStorage = new LentStorage(root);
+
+// How far below the window's top a question starts. Many pages have a bar that stays there.
+const BAR_HEIGHT = 64;
 
 // A frame doesn't reveal its HTTP status. But our pages send a message before their `load` event, however slow the
 // network is, and cached pages of earlier releases send one soon after it. This is how long to wait for that.
@@ -65,6 +72,7 @@ class Figure extends HTMLElement {
   // The title of the page in the frame, once that has loaded.
   #pageTitle: string | undefined;
   #linkNumber: number | undefined;
+  #place = "";
 
   static observedAttributes = ["lang", "lesson", "name", "link", "loading", "title", ...OPTIONS];
 
@@ -90,6 +98,7 @@ class Figure extends HTMLElement {
   disconnectedCallback(): void {
     removeEventListener("message", this.#hear);
     clearTimeout(this.#silence);
+    this.#leavePlace();
     setStatus(this, "loading");
   }
 
@@ -114,11 +123,26 @@ class Figure extends HTMLElement {
     warnOfAttribute(this, "loading", langOf(this) === "zh");
     frame.loading = isEager(this) ? "eager" : "lazy";
     frame.src = address(this).href;
+    this.#leavePlace();
+    this.#place = takePlace(JSON.stringify(["lesson", "name", "attempts"].map((key) => this.getAttribute(key) ?? "")));
+    frame.name = FRAME_NAME + this.#place;
     const height = this.getAttribute("name") || this.getAttribute("link") ? "height:32rem" : lessonHeight();
     frame.style.cssText += `;display:block;width:100%;border:0;min-height:0;max-height:none;${height}`;
     this.#passOnTheme();
     this.#nameFrame();
     this.replaceChildren(frame);
+  }
+
+  #leavePlace(): void {
+    leavePlace(this.#place);
+    this.#place = "";
+  }
+
+  // Scrolls the page, and any box around the element, to this many pixels below the frame's top.
+  #show(top: number): void {
+    this.#frame.style.scrollMarginTop = `${BAR_HEIGHT - top}px`;
+    this.#frame.scrollIntoView({ behavior: "instant" });
+    this.#frame.style.scrollMarginTop = "";
   }
 
   #passOnTheme = (): void => {
@@ -183,16 +207,20 @@ class Figure extends HTMLElement {
   }
 
   #hear = ({ source, origin, data }: MessageEvent): void => {
-    if (source !== this.#frame.contentWindow) return;
-    const { subject, height, name, data: detail, score, summary } = Object(data);
+    const page = this.#frame.contentWindow;
+    if (!page || source !== page) return;
+    const { subject, height, name, data: detail, score, summary, entry, top } = Object(data);
     const isFirstPage = !this.#hasAnswered || this.#note?.isConnected === true;
     // In a sandbox or after a redirect, a page that works has another origin.
     if (OUR_SUBJECTS.test(subject)) this.#noteAnswer();
     if (subject === "fencelab.status") this.#takeStatus(data, isFirstPage);
+    if (subject === "fencelab.borrowStorage") lentStorage.lendTo(page, origin);
 
     if (origin !== root.origin) return;
     const send = (type: string, detail: unknown): boolean => this.dispatchEvent(new CustomEvent(type, { detail }));
     if (subject === "lti.frameResize") this.#frame.style.height = `${height}px`;
+    else if (subject === "fencelab.show") this.#show(top);
+    else if (subject === "fencelab.save") lentStorage.save(entry, page);
     else if (subject === "fencelab.score") this.#score = summary;
     else if (subject === "SPLICE.reportScoreAndState") send("score", { ...this.#score, score });
     else if (subject === "SPLICE.sendEvent") send(name, detail);

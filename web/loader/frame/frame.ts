@@ -5,6 +5,8 @@ import { markAnswers } from "../course/earlier-quiz";
 import type { Island } from "../islands/island";
 import { decode, type State } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";
+import { borrowStorageIfBlocked } from "./borrowed-storage";
+import { keepNewScreensInView } from "./host-view";
 import { OPTIONS_WITH_VALUES, warnIfUnknown } from "./options";
 import { reportScore } from "./score";
 import { tell } from "./splice";
@@ -28,7 +30,8 @@ function hideVerdict(): void {
 }
 
 // Returns the student's id, if there's an LMS.
-export function start(tools: Tools): string | undefined {
+export async function start(tools: Tools): Promise<string | undefined> {
+  await borrowStorageIfBlocked();
   markAnswers();
   const visit = followVisit();
   const options = new URLSearchParams(location.search);
@@ -47,6 +50,7 @@ export function start(tools: Tools): string | undefined {
   if ("alone" in document.body.dataset) openLink();
   if (visit.isEmbedded && document.querySelector(".fl-self-test")) document.body.classList.add("fitted");
   if (document.body.matches(".embed, .fitted")) reportHeight();
+  keepNewScreensInView();
   addEventListener("fencelab-change", (event) => {
     if (!(event instanceof CustomEvent && event.target instanceof Element)) return;
     // The lab doesn't send its outcome: its event is the state of a link.

@@ -45,6 +45,7 @@ function onAnswer(listener: (answer: Answer) => void): void {
 
 function keepAnswersApart(visit: Visit, lesson: string, questions: Questions, tools: Tools): EmbedAnswers | undefined {
   const answers = EmbedAnswers.install(visit.embedded, lesson, questions);
+  answers?.followOtherTabs();
   if (answers?.hidesAnswers) offerEarlierAnswers(tools);
   return answers;
 }

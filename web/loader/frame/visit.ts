@@ -5,7 +5,7 @@
 const EMBEDDED = "embedded";
 // With this parameter, a page shows the answers from the site, and reports no score.
 const UNSCORED = "unscored";
-const HOST_OPTIONS = ["workbench", "verdict", "theme", "attempts", "seed", "loading"];
+const HOST_OPTIONS = ["workbench", "verdict", "theme", "attempts", "seed", "place", "loading"];
 
 // Scripts are in a folder right below the site's root.
 const ROOT = new URL("../", import.meta.url).href;

@@ -42,6 +42,7 @@ function showStart(question: Element): void {
   const quiz = question.closest(".fl-quiz") ?? question;
   if (quiz.getBoundingClientRect().top < 0) scrollTo(quiz, MARGIN);
   enter(question.querySelector(".fl-title"));
+  question.dispatchEvent(new CustomEvent("fencelab-question-start"));
 }
 
 // Keeps the reader's choice in view, and as much of what follows as fits. `pictureTop` is where a guess had its picture.

@@ -1,15 +1,13 @@
 // The instructor page: shows a figure, question or lesson as a course page would, and copies what to paste there.
 
 import type { Lang, Tools } from "../page/notes";
+import { lmsHeight } from "./lms-height";
 import { ADDRESS_CHANGED, ownRoot, publicAddress } from "./site-address";
 
 const WORDS: Record<Lang, Record<"page" | "lms" | "copied", string>> = {
   zh: { page: "复制到网页", lms: "复制到教学平台", copied: "已复制" },
   en: { page: "Copy for a web page", lms: "Copy for an LMS", copied: "Copied" },
 };
-
-// The height of a frame that can't fit its content, in pixels. On a phone, the same words need more lines.
-const HEIGHT = { least: 300, most: 1_100, more: 1.25 };
 
 export function open(at: HTMLElement, tools: Tools): void {
   const [lang, words] = [tools.langOf(at), WORDS[tools.langOf(at)]];
@@ -18,6 +16,7 @@ export function open(at: HTMLElement, tools: Tools): void {
   const first = at.querySelector<HTMLInputElement>("[name=attempts]");
   if (!group || !choice || !preview || !copies || !first) return;
 
+  let measuring: AbortController | undefined;
   const show = (): void => {
     const [lesson = "", name = ""] = choice.value.split("/");
     first.disabled = !choice.selectedOptions[0]?.hasAttribute("data-retries");
@@ -27,18 +26,33 @@ export function open(at: HTMLElement, tools: Tools): void {
     // As it is now: once it's on the page, the element may change itself.
     const element = figure.outerHTML;
     const page = (): string => `${script(publicAddress("embed.js")).outerHTML.replace('async=""', "async")}\n${element}`;
+    const path = name === "" ? `${lang}/${lesson}/` : `${lang}/embed/${lesson}/${name}/`;
+    const isScored = choice.selectedOptions[0]?.hasAttribute("data-scored");
+    const options: Record<string, string> = attempts ? { attempts } : {};
+    let height = 0;
     const lms = (): string => {
       const frame = document.createElement("iframe");
-      frame.src = publicAddress(name === "" ? `${lang}/${lesson}/` : `${lang}/embed/${lesson}/${name}/`);
-      if (attempts) frame.src += `?attempts=${attempts}`;
+      // A plain frame can't see which page it's on, so each copy gets a place of its own.
+      const place = Math.random().toString(36).slice(2, 8);
+      frame.src = withOptions(publicAddress(path), isScored ? { ...options, place } : options);
       frame.title = choice.selectedOptions[0]?.text ?? "";
       frame.allow = "clipboard-write";
       frame.width = "100%";
-      frame.height = String(Math.min(HEIGHT.most, Math.max(HEIGHT.least, Math.round(figure.clientHeight * HEIGHT.more))));
+      frame.height = String(height);
       return frame.outerHTML;
     };
     preview.replaceChildren(figure);
-    copies.replaceChildren(tools.copyButton(words.page, words.copied, page), tools.copyButton(words.lms, words.copied, lms));
+    const lmsButton = tools.copyButton(words.lms, words.copied, lms);
+    copies.replaceChildren(tools.copyButton(words.page, words.copied, page), lmsButton);
+
+    // Safari copies only during the click, so the height has to be known by then.
+    lmsButton.disabled = true;
+    measuring?.abort();
+    measuring = new AbortController();
+    void lmsHeight(new URL(withOptions(path, options), ownRoot), measuring.signal).then((measured) => {
+      height = measured;
+      lmsButton.disabled = false;
+    });
   };
   const offers = [...choice.children].map((optgroup) => [...optgroup.children]);
   const showGroup = (): void => {
@@ -55,6 +69,11 @@ export function open(at: HTMLElement, tools: Tools): void {
   // The preview comes from this site, whatever its public address is.
   document.head.append(script(new URL("embed.js", ownRoot).href));
   showGroup();
+}
+
+function withOptions(address: string, options: Record<string, string>): string {
+  const query = new URLSearchParams(options).toString();
+  return query === "" ? address : `${address}?${query}`;
 }
 
 function script(address: string): HTMLScriptElement {

@@ -98,29 +98,6 @@ test("where the first answer counts, a retry changes nothing, but other question
   assert.equal(attempt.score, 2 / 4);
 });
 
-test("without a system's state, first answers outlast a reload", () => {
-  const browser = new FakeBrowser();
-  const before = open(FIRST_COUNTS, browser);
-  answerWrong(before, "a");
-  answerRight(before, "b", "c");
-
-  const after = open(FIRST_COUNTS, browser);
-  answerRight(after, "a");
-  assert.equal(after.score, 2 / 4);
-});
-
-test("an answer where the best one counts doesn't use up the first attempt, and isn't held to it", () => {
-  const browser = new FakeBrowser({ "fencelab:first:locks:b": "false" });
-  const best = open({}, browser);
-  answerWrong(best, "a");
-  answerRight(best, "b");
-  assert.equal(best.score, 1 / 4);
-
-  const first = open(FIRST_COUNTS, browser);
-  answerRight(first, "a");
-  assert.equal(first.score, 1 / 4);
-});
-
 test("with blocked storage, the first answer counts while the page is open", () => {
   const attempt = open(FIRST_COUNTS);
   blockStorage();
@@ -137,13 +114,6 @@ test("a wrong first answer stays final in a later session", () => {
   const after = resume(before.state(), FIRST_COUNTS);
   answerRight(after, "a");
   assert.equal(after.score, 0);
-});
-
-test("with a system's state, the browser's first answers don't count, because they may be another student's", () => {
-  const attempt = open(FIRST_COUNTS, new FakeBrowser({ "fencelab:first:locks:a": "false" }));
-  attempt.restore("");
-  answerRight(attempt, "a");
-  assert.equal(attempt.score, 1 / 4);
 });
 
 test("the report has the first answer to each question, even where the best one counts", () => {

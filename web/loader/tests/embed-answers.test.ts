@@ -32,7 +32,7 @@ function open(browser: FakeBrowser, options: EmbedOptions = {}): Embed {
   return { answers, attempt: new Attempt(lesson, questions, answers) };
 }
 
-// The key of an embed's own entry. Readers' browsers have such keys, so their form can't change.
+// The key of an embed's own entry up to 841fec2e. Readers' browsers have such keys, so their form can't change.
 function embedKey(name: string, { lesson = "locks", firstCounts = false }: EmbedOptions = {}): string {
   return `fencelab:embed:["https://school.example","${lesson}/","${lesson}",${firstCounts}]:${name}`;
 }
@@ -156,16 +156,160 @@ test("a right retry still counts after a reload, and a wrong answer doesn't", ()
   assert.equal(after.score, 1 / 2);
 });
 
-test("a wrong first answer stays final after a reload, and in another embed", () => {
-  const browser = new FakeBrowser();
-  open(browser, { firstCounts: true }).attempt.record("a", false, "wrong");
+// First answers
 
-  for (const page of ["locks/", "embed/locks/a/"]) {
-    const { attempt } = open(browser, { firstCounts: true, page });
+const FIRST = { firstCounts: true, name: "fencelab:week-1" };
+const OTHER_EMBEDS: EmbedOptions[] = [
+  { page: "embed/locks/a/", current: ["a"] },
+  { host: "https://blog.example" },
+  { name: "fencelab:week-12" },
+  { name: "" },
+  { search: "?place=exam" },
+];
+
+test("first answers outlast a reload, and a second tab that was open before", () => {
+  const browser = new FakeBrowser();
+  const otherTab = open(browser, FIRST).attempt;
+  const before = open(browser, FIRST).attempt;
+  before.record("a", false, "wrong");
+  before.record("level-seat", true, "correct");
+
+  for (const attempt of [otherTab, open(browser, FIRST).attempt]) {
     attempt.record("a", true, "correct");
-    assert.equal(attempt.score, 0, page);
+    attempt.record("level-seat", false, "wrong");
+    assert.deepEqual(attempt.summary, { score: 1 / 2, questions: 2, answered: 2, complete: true });
   }
 });
+
+test("a first answer counts only in the embed where it was given, be it right or wrong", () => {
+  for (const other of OTHER_EMBEDS) {
+    for (const isRight of [true, false]) {
+      const browser = new FakeBrowser();
+      open(browser, { ...FIRST, ...other }).attempt.record("a", !isRight, "");
+
+      const { attempt } = open(browser, FIRST);
+      assert.equal(attempt.summary.answered, 0, JSON.stringify(other));
+      attempt.record("a", isRight, "");
+      assert.equal(attempt.score, isRight ? 1 / 2 : 0, JSON.stringify(other));
+    }
+  }
+});
+
+test("embeds that the host has given the same place share their answers", () => {
+  const browser = new FakeBrowser();
+  open(browser, { ...FIRST, search: "?place=exam" }).attempt.record("a", true, "correct");
+  assert.equal(open(browser, { firstCounts: true, search: "?place=exam" }).attempt.summary.score, 1 / 2);
+});
+
+test("an answer where the best one counts doesn't use up the first attempt, and isn't held to it", () => {
+  const browser = new FakeBrowser({ "fencelab:first:locks:level-seat": "false" });
+  const best = open(browser).attempt;
+  best.record("a", false, "wrong");
+  best.record("level-seat", true, "correct");
+  assert.equal(best.score, 1 / 2);
+
+  const first = open(browser, { firstCounts: true }).attempt;
+  first.record("a", true, "correct");
+  assert.equal(first.score, 1 / 2);
+});
+
+test("with a system's state, the browser's first answers don't count, because they may be another student's", () => {
+  const browser = new FakeBrowser();
+  open(browser, FIRST).attempt.record("a", false, "wrong");
+  const { attempt } = open(browser, FIRST);
+  attempt.restore("");
+  attempt.record("a", true, "correct");
+  assert.equal(attempt.score, 1 / 2);
+});
+
+test("where the first answer counts, a level starts at its review, however far it is elsewhere", () => {
+  const browser = new FakeBrowser({ [LEVEL]: "started\tbreak" });
+  assert.equal(open(browser, FIRST).answers.hidesAnswers, true);
+  assert.equal(localStorage.getItem(LEVEL), null);
+
+  localStorage.setItem(LEVEL, "started\tfix");
+  assert.equal(browser.storage.getItem(LEVEL), "started\tbreak");
+});
+
+// Self-tests
+
+const SELF_TEST = { ...FIRST, isSelfTest: true, current: ["a", "b"] };
+const SECOND_ANSWER = "fencelab:1:locks:quiz:b";
+const RESULT = "fencelab:1:locks:quiz:.result";
+
+test("a self-test neither reads nor adds to a test that was begun on the site", () => {
+  const onSite = { [ANSWER]: "site", [RESULT]: "site" };
+  const browser = new FakeBrowser(onSite);
+  open(browser, SELF_TEST);
+  assert.deepEqual({ ...localStorage }, {});
+
+  const inEmbed = { [ANSWER]: "site", [SECOND_ANSWER]: "embed", [RESULT]: "embed" };
+  for (const [key, value] of Object.entries(inEmbed)) localStorage.setItem(key, value);
+  open(browser, SELF_TEST);
+  assert.deepEqual({ ...localStorage }, inEmbed);
+  const progress = Object.entries(browser.storage).filter(([key]) => key.startsWith("fencelab:1:"));
+  assert.deepEqual(Object.fromEntries(progress), onSite);
+});
+
+test("a self-test counts for the site, until the reader starts again there", () => {
+  const browser = new FakeBrowser();
+  open(browser, SELF_TEST);
+  localStorage.setItem(ANSWER, "embed");
+  localStorage.setItem(RESULT, "embed");
+  assert.equal(browser.storage.getItem(RESULT), "embed");
+
+  browser.storage.removeItem(ANSWER);
+  localStorage.setItem(SECOND_ANSWER, "embed");
+  assert.equal(browser.storage.getItem(SECOND_ANSWER), null);
+});
+
+// Attempts from before embeds had a place
+
+const OLD_ATTEMPT = {
+  [embedKey("questions", FIRST)]: "a\tlevel-seat",
+  [embedKey(ANSWER, FIRST)]: "retry",
+  [embedKey("wrong:a", FIRST)]: "",
+  [embedKey("right:a", FIRST)]: "",
+  [embedKey("right:level-seat", FIRST)]: "",
+  "fencelab:first:locks:a": "false",
+  "fencelab:first:locks:level-seat": "true",
+};
+
+test("an attempt without a place opens with its answers and its score in each place, and goes on apart", () => {
+  const browser = new FakeBrowser(OLD_ATTEMPT);
+  for (const name of ["fencelab:week-1", "fencelab:week-12", ""]) {
+    const { attempt } = open(browser, { ...FIRST, name });
+    assert.deepEqual(attempt.summary, { score: 1 / 2, questions: 2, answered: 2, complete: true });
+    assert.equal(localStorage.getItem(ANSWER), "retry");
+
+    localStorage.removeItem(ANSWER);
+    attempt.record("a", true, "correct");
+    assert.equal(open(browser, { ...FIRST, name }).attempt.summary.score, 1 / 2);
+    assert.equal(localStorage.getItem(ANSWER), null);
+  }
+});
+
+test("such an attempt opens with full storage, too", () => {
+  const browser = new FakeBrowser(OLD_ATTEMPT);
+  browser.storage.fillUp();
+  const { attempt } = open(browser, FIRST);
+  attempt.record("a", true, "correct");
+  assert.equal(attempt.score, 1 / 2);
+});
+
+test("its first answers don't count in an embed that wasn't begun", () => {
+  const { attempt } = open(new FakeBrowser(OLD_ATTEMPT), { ...FIRST, page: "embed/locks/a/", current: ["a"] });
+  attempt.record("a", true, "correct");
+  assert.equal(attempt.score, 1);
+});
+
+test("a finished self-test without a place keeps the beliefs that its result compares with", () => {
+  const beliefs = "fencelab:1:locks:quiz:.earlier-beliefs";
+  open(new FakeBrowser({ ...OLD_ATTEMPT, [beliefs]: "uuid" }), { ...FIRST, isSelfTest: true });
+  assert.equal(localStorage.getItem(beliefs), "uuid");
+});
+
+// A host's state
 
 test("a host's state replaces the questions and the right answers that the browser has kept", () => {
   const browser = new FakeBrowser({ [embedKey("questions")]: "a\tspare", [embedKey("right:a")]: "" });
@@ -176,7 +320,7 @@ test("a host's state replaces the questions and the right answers that the brows
   attempt.record("level-seat", true, "correct");
   assert.deepEqual(attempt.asked, CURRENT);
   assert.equal(attempt.score, 1 / 2);
-  assert.equal(browser.storage.getItem(embedKey("right:level-seat")), null);
+  assert.equal(open(browser).answers.wasRight("level-seat"), false);
 });
 
 test("the browser's questions stay if one was answered before the host's empty state came", () => {
@@ -256,7 +400,7 @@ test("an embed keeps no answers if storage is blocked or missing", () => {
   for (const breakStorage of [blockStorage, () => setLocalStorage(() => null)]) {
     new FakeBrowser().loadPage();
     breakStorage();
-    assert.equal(EmbedAnswers.install("locks/", "locks", { current: CURRENT, spare: [] }), undefined);
+    assert.equal(EmbedAnswers.install("locks/", "locks", { current: CURRENT, spare: [], once: [] }), undefined);
   }
 });
 

@@ -1,4 +1,4 @@
-// The parts of a browser that a frame's scripts use: `localStorage`, `document` and `location`.
+// The parts of a browser that a frame's scripts use: `localStorage`, `document`, `location` and the frame's name.
 
 // As in a browser, the entries are its own properties.
 class FakeStorage {
@@ -25,6 +25,11 @@ class FakeStorage {
 export interface PageOptions {
   // The origin of the site around the frame.
   host?: string;
+  // What <fencelab-figure> has named the frame. A plain frame has no name.
+  name?: string;
+  // The options in the frame's address.
+  search?: string;
+  isSelfTest?: boolean;
   // Whether the host has asked for `attempts="first"`.
   firstCounts?: boolean;
   // Whether the page is a whole lesson of this project's course.
@@ -40,15 +45,20 @@ export class FakeBrowser {
   }
 
   // Starts a new page. Only the storage remains of the last one.
-  loadPage({ host = "https://school.example", firstCounts = false, isOurLesson = false }: PageOptions = {}): void {
-    const matches: Record<string, boolean> = {
-      "[data-attempts=first]": firstCounts,
-      "[data-course][data-ours]": isOurLesson,
+  loadPage(options: PageOptions = {}): void {
+    const { host = "https://school.example", name = "", search = "" } = options;
+    const matches: Record<string, boolean | undefined> = {
+      "[data-attempts=first]": options.firstCounts,
+      "[data-course][data-ours]": options.isOurLesson,
+      ".fl-self-test": options.isSelfTest,
     };
     Object.assign(globalThis, {
       window: globalThis,
+      self: globalThis,
+      top: {},
+      name,
       document: { querySelector: (selector: string) => (matches[selector] ? {} : null) },
-      location: { ancestorOrigins: [host] },
+      location: { ancestorOrigins: [host], search },
     });
     setLocalStorage(() => this.storage);
   }

@@ -65,7 +65,8 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
                         optgroup label=(group.title) {
                             @for offer in &group.offers {
                                 @let is_self_test = book.self_tests().any(|test| test.id == offer.path);
-                                option value=(offer.path) data-retries[offer.is_scored && !is_self_test] { (offer.label) }
+                                option value=(offer.path) data-scored[offer.is_scored]
+                                    data-retries[offer.is_scored && !is_self_test] { (offer.label) }
                             }
                         }
                     }

@@ -1,0 +1,44 @@
+// Tells embeds apart that show the same thing: by the host's page, and by their order on it.
+
+import { checksum } from "./checksum";
+
+// <fencelab-figure> names its frame with this and its place. A name stays while the reader follows links in the frame.
+export const FRAME_NAME = "fencelab:";
+
+// Mail, social sites and WeChat add these to a link, which still leads to the same page.
+const TRACKING = /^(utm_.*|fbclid|gclid|from|isappinstalled)$/;
+
+const taken = new Set<string>();
+
+// The same for each address of one page. Only a router's hash, such as `#/week-1`, is another page.
+export function pageOf(address: string): string {
+  const { origin, pathname, searchParams, hash } = new URL(address);
+  const path = pathname.replace(/(\/index)?\.html?$|\/$/, "");
+  const query = [...searchParams].filter(([name]) => !TRACKING.test(name)).sort();
+  const route = /^#!?(\/[^?]*)/.exec(hash)?.[1] ?? "/";
+  return JSON.stringify([origin, path, query, route]);
+}
+
+// A place that no other element on this page has, and that this one gets again on each visit. It's a checksum because
+// the page's address may be private.
+export function takePlace(content: string): string {
+  for (let number = 0; ; number += 1) {
+    const place = checksum(JSON.stringify([pageOf(location.href), content, number]));
+    if (taken.has(place)) continue;
+    taken.add(place);
+    return place;
+  }
+}
+
+export function leavePlace(place: string): void {
+  taken.delete(place);
+}
+
+// In a frame: whether <fencelab-figure> has made it.
+export const isInElement = (): boolean => self !== top && window.name.startsWith(FRAME_NAME);
+
+// In a frame: the place that its host has given it. A plain frame may have none.
+export function ownPlace(): string {
+  const chosen = new URLSearchParams(location.search).get("place");
+  return chosen || (isInElement() ? window.name.slice(FRAME_NAME.length) : "");
+}

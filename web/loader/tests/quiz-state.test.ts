@@ -1,0 +1,140 @@
+// What <fencelab-quiz> shows and scores after its `state` is restored, however the quiz has changed.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { QuizAttempt } from "../../element/quiz/attempt";
+import type { Question } from "../../element/quiz/reading";
+
+// Each text is a stem and its options, as in "Who?: lock *nobody". Ids go by the order.
+function quiz(...texts: string[]): Question[] {
+  return texts.map((text, number) => {
+    const [stem = "", options = ""] = text.split(": ");
+    const choices = options.split(" ").map((option, place) => ({
+      id: "abcd".charAt(place),
+      text: option.replace("*", ""),
+      claim: option.startsWith("*") ? "right" : "",
+      agrees: null,
+    }));
+    return { id: `q${number + 1}`, stem, claim: null, choices };
+  });
+}
+
+const WHO = "Who?: lock *nobody store";
+const WHEN = "When?: *late never";
+
+// The state after these options of the first question. "?" is "I don't know".
+function stateAfter(options: string, questions = quiz(WHO), earlier = ""): string {
+  const attempt = restored(earlier);
+  for (const option of options) attempt.record(questions, "q1", option === "?" ? undefined : option);
+  return attempt.state;
+}
+
+function restored(state: string): QuizAttempt {
+  const attempt = new QuizAttempt();
+  assert.ok(attempt.restore(state));
+  return attempt;
+}
+
+// The answers that are shown and the number that count as right, where the first answer counts and where the best does.
+function opened(state: string, questions: Question[]): string[] {
+  const attempt = restored(state);
+  return [true, false].map((firstCounts) => {
+    const shown = attempt.shown(questions, firstCounts);
+    const { score, answered } = attempt.score(questions, firstCounts);
+    assert.equal(answered, shown.length);
+    return [...shown.map(({ question, option }) => question + (option ?? "?")), score * questions.length].join(" ");
+  });
+}
+
+const NOTHING = ["0", "0"];
+
+test("a restored question shows the answer that counts", () => {
+  assert.deepEqual(opened(stateAfter("ab"), quiz(WHO)), ["q1a 0", "q1b 1"]);
+  assert.deepEqual(opened(stateAfter("ba"), quiz(WHO)), ["q1b 1", "q1b 1"]);
+  assert.deepEqual(opened(stateAfter("?aca"), quiz(WHO)), ["q1? 0", "q1a 0"]);
+});
+
+test("a corrected key takes a point away, and gives one", () => {
+  const corrected = quiz("Who?: *lock nobody store");
+  assert.deepEqual(opened(stateAfter("b"), corrected), ["q1b 0", "q1b 0"]);
+  assert.deepEqual(opened(stateAfter("ab"), corrected), ["q1a 1", "q1a 1"]);
+});
+
+test("an answer follows its option and its question to another place", () => {
+  assert.deepEqual(opened(stateAfter("b"), quiz(WHEN, "Who?: store lock *nobody")), ["q2c 1", "q2c 1"]);
+});
+
+test("an answer to another question is dropped, whatever its ids and options", () => {
+  for (const other of [WHEN, "Who else?: lock *nobody store", "Who?: cron *nobody you"]) {
+    for (const options of ["b", "?"]) assert.deepEqual(opened(stateAfter(options), quiz(other)), NOTHING, other);
+  }
+});
+
+test("a claim is another question with other code or other words, and an option with another verdict", () => {
+  const claim = (code: string, says: string, agrees: boolean): Question[] =>
+    quiz(WHO).map((question) => {
+      const choices = question.choices.map((choice) => ({ ...choice, agrees: choice.id === "b" && agrees }));
+      return { ...question, claim: { code, says }, choices };
+    });
+  const state = stateAfter("b", claim("a < b", "Safe.", true));
+  assert.deepEqual(opened(state, claim("a < b", "Safe.", true)), ["q1b 1", "q1b 1"]);
+  assert.deepEqual(opened(state, claim("a <= b", "Safe.", true)), NOTHING);
+  assert.deepEqual(opened(state, claim("a < b", "Unsafe.", true)), NOTHING);
+  assert.deepEqual(opened(state, claim("a < b", "Safe.", false)), NOTHING);
+});
+
+test("questions with the same text keep their own answers", () => {
+  const [one, other] = ["True?: *red green none", "True?: red *blue none"];
+  assert.deepEqual(opened(stateAfter("a", quiz(one, other)), quiz(other, one)), ["q2a 1", "q2a 1"]);
+  assert.deepEqual(opened(stateAfter("a", quiz(one, one)), quiz(one, one)), ["q1a 1", "q1a 1"]);
+});
+
+test("a replaced option takes only its own try with it, and a wrong first answer stays wrong", () => {
+  const replaced = quiz("Who?: cron *nobody store");
+  assert.deepEqual(opened(stateAfter("b"), replaced), ["q1b 1", "q1b 1"]);
+  assert.deepEqual(opened(stateAfter("a"), replaced), NOTHING);
+  assert.deepEqual(opened(stateAfter("b", replaced, stateAfter("a")), replaced), ["q1b 1", "q1b 1"]);
+  assert.deepEqual(opened(stateAfter("ab"), replaced), ["q1? 0", "q1b 1"]);
+});
+
+test("an answer comes back with its question, even if the reader has answered another one meanwhile", () => {
+  assert.deepEqual(opened(stateAfter("a", quiz(WHEN), stateAfter("a")), quiz(WHO, WHEN)), ["q1a q2a 1", "q1a q2a 1"]);
+});
+
+test("a damaged state is refused, and changes nothing", () => {
+  const state = stateAfter("b");
+  const attempt = restored(state);
+  const damaged = [state.slice(0, -3), "null", "[]", state.replace(":2", ":3"), state.replace("tries", "trees")];
+  for (const text of [...damaged, state.replace(/\[\{.*/, "[null]}")]) assert.equal(attempt.restore(text), false, text);
+  assert.equal(attempt.state, state);
+});
+
+// Pages have stored such texts, so this one never changes.
+const STORED =
+  '{"version":2,"seed":"x","answers":[{"id":"q1","words":"rv2dg0","options":["bornfe","rdzrze","10fwqqo"],"tries":["bornfe","rdzrze"]}]}';
+
+test("a stored state of version 2 opens", () => {
+  assert.deepEqual(opened(STORED, quiz(WHO)), ["q1a 0", "q1b 1"]);
+});
+
+const stateV1 = (option: string | null, firstCorrect: boolean, everCorrect: boolean): string =>
+  JSON.stringify({ version: 1, seed: "x", answers: [{ question: "q1", option, firstCorrect, everCorrect }] });
+
+test("a state of version 1 keeps its last answer and its score, also after a retry", () => {
+  for (const [state, expected] of [
+    [stateV1("b", true, true), ["q1b 1", "q1b 1"]],
+    [stateV1("a", true, true), ["q1a 1", "q1a 1"]],
+    [stateV1("b", false, true), ["q1b 0", "q1b 1"]],
+    [stateV1("a", false, true), ["q1a 0", "q1a 1"]],
+    [stateV1("a", false, false), ["q1a 0", "q1a 0"]],
+    [stateV1(null, false, false), ["q1? 0", "q1? 0"]],
+  ] as const) {
+    assert.deepEqual(opened(state, quiz(WHO)), expected, state);
+    const points = (results: readonly string[]): unknown[] => results.map((result) => result.at(-1));
+    assert.deepEqual(points(opened(stateAfter("c", quiz(WHO), state), quiz(WHO))), points(expected), state);
+  }
+});
+
+test("a state of version 1 is scored anew where it contradicts the quiz", () => {
+  assert.deepEqual(opened(stateV1("b", false, false), quiz(WHO)), ["q1b 1", "q1b 1"]);
+  assert.deepEqual(opened(stateV1("c", true, true), quiz(WHEN)), NOTHING);
+});
