@@ -8,6 +8,11 @@ const QUESTION = 'lesson="02-timeline" name="renewed-and-checked" attempts="firs
 const QUIZ = 'lesson="02-timeline" name="check" attempts="first"';
 const LESSON = 'lesson="02-timeline" attempts="first"';
 
+const LISTENER = `<script>
+  scores = [];
+  addEventListener("message", ({ data }) => "score" in data && scores.push(data.score));
+</script>`;
+
 const host = (site: string | undefined, ...elements: string[]): string => `
   <script src="${site}/embed.js"></script>
   ${elements.map((attributes) => `<fencelab-figure lang="en" loading="eager" ${attributes}></fencelab-figure>`).join("")}`;
@@ -26,6 +31,7 @@ async function expectPoints(page: Page, expected: string[]): Promise<void> {
 
 // By keyboard, because a click may miss a frame while those above it change their heights.
 async function choose(frame: FrameLocator, option: string): Promise<void> {
+  await frame.owner().scrollIntoViewIfNeeded();
   const asked = frame.locator("[data-awake] [data-item=renewed-and-checked]");
   await turnTo(asked);
   for (const again of await asked.getByRole("button", { name: "Try again" }).all()) await again.press("Enter");
@@ -99,6 +105,44 @@ test("an exercise doesn't follow the same exercise in another embed", async ({ c
     .poll(() => second.locator("body").evaluate(() => Object.values(localStorage).join()))
     .toContain("acquire");
   await expect(second.getByRole("textbox")).toHaveValue(text);
+});
+
+test("plain frames on the site's own origin tell their pages and each other apart", async ({ page, course }) => {
+  const plain = '<iframe height="700" src="/en/embed/02-timeline/renewed-and-checked/?attempts=first"></iframe>';
+  const frames = await course.open(LISTENER + plain + plain, "here");
+  await choose(frames.first(), "fresh");
+  await choose(frames.last(), "database");
+  await expect.poll(() => page.evaluate("scores")).toEqual([0, 1]);
+
+  await page.goto("/week-12/course.html");
+  await choose(frames.first(), "database");
+  await expect.poll(() => page.evaluate("scores")).toEqual([1]);
+});
+
+test("with a SPLICE host, a second tab doesn't replace a wrong first answer", async ({
+  page,
+  context,
+  course,
+  baseURL,
+}) => {
+  const frame = await course.open(`${LISTENER}<script>
+    onmessage = ({ data: { subject, message_id, state }, source }) => {
+      if (state) localStorage.state = JSON.stringify(state);
+      const response = { subject: "SPLICE.getState.response", message_id, state: localStorage.state };
+      if (subject === "SPLICE.getState") source.postMessage(response, "*");
+    };
+  </script><iframe height="700" src="${baseURL}/en/embed/02-timeline/renewed-and-checked/?attempts=first"></iframe>`);
+  const other = await context.newPage();
+  await other.goto(page.url());
+  const otherFrame = other.frameLocator("iframe");
+  await expect(otherFrame.locator("[data-awake]")).toBeVisible();
+
+  await choose(frame, "fresh");
+  await expect.poll(() => other.evaluate("localStorage.length")).toBe(1);
+  await otherFrame.locator(".fl-title").click();
+  await expect(otherFrame.locator("[data-chosen=wrong]")).toBeVisible();
+  await choose(otherFrame, "database");
+  await expect.poll(() => other.evaluate("scores")).toEqual([0]);
 });
 
 test("a question works where the host's storage is blocked as well", async ({ page, course, baseURL }) => {

@@ -154,14 +154,21 @@ export class Attempt {
     }
   }
 
+  // Whether a state has an answer or a point that the attempt lacks.
+  isBehind(state: string): boolean {
+    try {
+      const [answered, right] = unpacked(state);
+      return answered.some((id) => !this.#answered.has(id)) || right.some((id) => !this.#right.has(id));
+    } catch {
+      return false;
+    }
+  }
+
   // Adds the answers of a state. What was answered since the page was opened stays.
   restore(state: string): void {
     if (!this.#isApart) this.#storeApart();
     try {
-      const [codec, data = ""] = state.split(".");
-      const bytes = unpack(codec, data);
-      if (typeof bytes === "string") return;
-      const [answered, right, kept, listed, first = []] = JSON.parse(new TextDecoder().decode(bytes)) as State;
+      const [answered, right, kept, listed, first = []] = unpacked(state);
       for (const id of answered) this.#answered.add(id);
       // The state's answers came first.
       for (const [id, answer] of first) this.firstAnswers.set(id, answer);
@@ -186,6 +193,14 @@ export class Attempt {
     if (!this.hasNewAnswers) this.#began = this.questions.current;
     replaceStorage(kept);
   }
+}
+
+// Throws unless it's a state.
+function unpacked(state: string): State {
+  const [codec, data = ""] = state.split(".");
+  const bytes = unpack(codec, data);
+  if (typeof bytes === "string") throw new Error(`unreadable state: ${bytes}`);
+  return JSON.parse(new TextDecoder().decode(bytes)) as State;
 }
 
 // A level's key has no lesson, because several pages show it.

@@ -19,11 +19,17 @@ export function pageOf(address: string): string {
   return JSON.stringify([origin, path, query, route]);
 }
 
-// A place that no other element on this page has, and that this one gets again on each visit. It's a checksum because
-// the page's address may be private.
+// A checksum, because the page's address may be private. In reveal.js, the hash only says which slide is shown.
+function placeIn({ document, location }: Window, content: string, number: number): string {
+  const isDeck = document.querySelector(".reveal > .slides") !== null;
+  const address = isDeck ? location.href.replace(/#.*/, "") : location.href;
+  return checksum(JSON.stringify([pageOf(address), content, number]));
+}
+
+// A place that no other element on this page has, and that this one gets again on each visit.
 export function takePlace(content: string): string {
   for (let number = 0; ; number += 1) {
-    const place = checksum(JSON.stringify([pageOf(location.href), content, number]));
+    const place = placeIn(window, content, number);
     if (taken.has(place)) continue;
     taken.add(place);
     return place;
@@ -37,8 +43,15 @@ export function leavePlace(place: string): void {
 // In a frame: whether <fencelab-figure> has made it.
 export const isInElement = (): boolean => self !== top && window.name.startsWith(FRAME_NAME);
 
-// In a frame: the place that its host has given it. A plain frame may have none.
+// In a frame: the place that its host has given it. A plain frame can find its own only on a page of the same origin.
 export function ownPlace(): string {
   const chosen = new URLSearchParams(location.search).get("place");
-  return chosen || (isInElement() ? window.name.slice(FRAME_NAME.length) : "");
+  if (chosen) return chosen;
+  if (isInElement()) return window.name.slice(FRAME_NAME.length);
+
+  const frame = window.frameElement;
+  if (!frame) return "";
+  const frames = [...frame.ownerDocument.querySelectorAll("iframe")];
+  const twins: Element[] = frames.filter((other) => other.getAttribute("src") === frame.getAttribute("src"));
+  return placeIn(parent, "", twins.indexOf(frame));
 }

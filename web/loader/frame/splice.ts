@@ -33,11 +33,14 @@ export function connectSplice(attempt: Attempt, tools: Tools): (question: string
     if (score === undefined) return;
     parent.postMessage({ subject: "SPLICE.reportScoreAndState", score, state: { fencelab: attempt.state() } }, "*");
   };
+  const ask = (): void => parent.postMessage({ subject: "SPLICE.getState", message_id }, "*");
+  let hasState = false;
   const take = ({ source, data }: MessageEvent<Message | null>): void => {
     if (source !== parent || data?.subject !== "SPLICE.getState.response" || data.message_id !== message_id) return;
-    removeEventListener("message", take);
-    if (data.error !== undefined) return;
-    attempt.restore(kept(data.state));
+    const state = kept(data.state);
+    if (data.error !== undefined || (hasState && !attempt.isBehind(state))) return;
+    hasState = true;
+    attempt.restore(state);
     tellSummary(attempt);
     withdrawEarlierAnswers();
     showQuestions(attempt.asked, tools);
@@ -46,7 +49,12 @@ export function connectSplice(attempt: Attempt, tools: Tools): (question: string
     else for (const quiz of document.querySelectorAll<Island>(`:is(${SCORED})[data-awake]`)) void quiz.show(undefined);
   };
   addEventListener("message", take);
-  parent.postMessage({ subject: "SPLICE.getState", message_id }, "*");
+  ask();
+  // The student may have answered in another tab meanwhile, and the next report would replace that.
+  const askAgain = (): void => {
+    if (hasState && !document.hidden) ask();
+  };
+  for (const type of ["focus", "visibilitychange"]) addEventListener(type, askAgain);
   return (question) => {
     if (attempt.asked.includes(question)) report();
   };

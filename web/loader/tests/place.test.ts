@@ -6,6 +6,11 @@ import { leavePlace, pageOf, takePlace } from "../frame/place";
 
 const SITE = "https://school.example";
 
+function visit(path: string, isDeck = false): void {
+  const document = { querySelector: () => (isDeck ? {} : null) };
+  Object.assign(globalThis, { window: { document, location: { href: SITE + path } } });
+}
+
 test("a page is the same under each of its addresses", () => {
   const addresses = ["/a/", "/a.html", "/a/index.html", "/a#quiz", "/a?utm_source=mail", "/a?from=timeline#/"];
   for (const address of addresses) assert.equal(pageOf(SITE + address), pageOf(`${SITE}/a`), address);
@@ -18,15 +23,23 @@ test("another path, query or route is another page", () => {
 });
 
 test("equal elements get different places, and a free place is taken again", () => {
-  Object.assign(globalThis, { location: { href: `${SITE}/week-1` } });
+  visit("/week-1");
   const first = takePlace("quiz");
   assert.notEqual(takePlace("quiz"), first);
   leavePlace(first);
   assert.equal(takePlace("quiz"), first);
 });
 
+test("a deck of slides is one page", () => {
+  visit("/talk", true);
+  const place = takePlace("quiz");
+  leavePlace(place);
+  visit("/talk#/3", true);
+  assert.equal(takePlace("quiz"), place);
+});
+
 test("a place never changes, because browsers have answers under it", () => {
   assert.equal(checksum("foobar"), (0xbf9cf968).toString(36));
-  Object.assign(globalThis, { location: { href: `${SITE}/view.php?id=7` } });
+  visit("/view.php?id=7");
   assert.equal(takePlace("quiz"), checksum(JSON.stringify([`["${SITE}","/view.php",[["id","7"]],"/"]`, "quiz", 0])));
 });
