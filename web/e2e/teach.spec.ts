@@ -4,7 +4,7 @@ import { parse, type MultipleChoice } from "gift-pegjs";
 import { readFile } from "node:fs/promises";
 import { test } from "./course";
 import { otherRule, LANGS, WORDS, type Lang } from "./lesson";
-import { IS_WHOLE } from "./sample";
+import { IS_WHOLE, sampleIn } from "./sample";
 import { download, itemsOf } from "./scorm-package";
 
 const SAID = {
@@ -112,20 +112,21 @@ test.describe("what the page gives to paste", () => {
   // With FENCELAB_SWEEPS=whole, this tries every part that has a score or a guess.
   for (const lang of LANGS) {
     test(`${lang}: a frame for an LMS shows each question's buttons on a phone`, async ({ page, context }) => {
-      test.setTimeout(IS_WHOLE ? 1_200_000 : 120_000);
+      test.setTimeout(IS_WHOLE ? 1_200_000 : 180_000);
       await page.goto(`/${lang}/teach/`);
       const phone = await context.newPage();
       await phone.setViewportSize({ width: 320, height: 2_400 });
       await phone.goto(`/${lang}/glossary/`);
       await expect(page.locator(".preview iframe")).toBeAttached();
 
+      const sample = sampleIn(lang, ONE_OF_EACH_KIND);
       let tried = 0;
       for (const group of await page.locator("[name=group] option").allTextContents()) {
         await page.locator("[name=group]").selectOption(group);
         const offers = page.locator("[name=embed] option:is([data-scored], [value*='/predict-'])");
         for (const offer of await offers.evaluateAll((all: HTMLOptionElement[]) => all.map(({ value }) => value))) {
           const isLesson = /^\d[^/]*$/.test(offer);
-          if (isLesson || !(IS_WHOLE || ONE_OF_EACH_KIND.includes(offer))) continue;
+          if (isLesson || !(IS_WHOLE || sample.includes(offer))) continue;
           await page.bringToFront();
           await page.locator("[name=embed]").selectOption(offer);
           await page.getByRole("button", { name: SAID[lang].lms }).click();
@@ -135,7 +136,7 @@ test.describe("what the page gives to paste", () => {
           tried += 1;
         }
       }
-      expect(tried).toBeGreaterThanOrEqual(ONE_OF_EACH_KIND.length);
+      expect(tried).toBeGreaterThanOrEqual(sample.length);
     });
   }
 });

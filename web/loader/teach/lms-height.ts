@@ -1,15 +1,14 @@
 // How high a plain frame has to be to show its buttons on a phone. It's measured on an unseen copy of that frame.
 
-import type { StatusMessage } from "../frame/report-status";
-
 // What an LMS's margins leave of a narrow phone.
 const PHONE_WIDTH = 288;
 // A phone has other fonts, and a frame may begin with a note.
 const SPARE = { factor: 1.1, pixels: 80 };
 // A whole lesson scrolls in its frame.
 const LESSON_HEIGHT = 720;
-// For a page that can't be measured. All parts of our course fit into it.
-const SAFE_HEIGHT = 1_800;
+// For a page that hasn't loaded.
+const UNMEASURED_HEIGHT = 1_800;
+// On a slow network, the page is measured as it is by then: its first picture is about as high as its island.
 const SILENCE_MS = 15_000;
 // An exercise draws its picture once it's shown.
 const DRAWN_MS = 60;
@@ -30,9 +29,9 @@ export async function lmsHeight(address: URL, signal: AbortSignal): Promise<numb
   signal.addEventListener("abort", end);
   document.body.append(frame);
   try {
-    const message = await started(frame, done.signal);
+    await started(frame, done.signal);
     const body = frame.contentDocument?.body;
-    if (!body || !message || message.page === "none") return SAFE_HEIGHT;
+    if (!body?.querySelector("main")) return UNMEASURED_HEIGHT;
     if (!body.matches(".embed, .fitted")) return LESSON_HEIGHT;
     return Math.ceil((await highestScreen(body)) * SPARE.factor + SPARE.pixels);
   } finally {
@@ -40,8 +39,8 @@ export async function lmsHeight(address: URL, signal: AbortSignal): Promise<numb
   }
 }
 
-// Resolves with nothing if the page stays silent. A whole lesson needn't start all its islands for this.
-function started(frame: HTMLIFrameElement, signal: AbortSignal): Promise<StatusMessage | undefined> {
+// A whole lesson needn't start all its islands for this.
+function started(frame: HTMLIFrameElement, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const hear = ({ source, data }: MessageEvent): void => {
       if (source !== frame.contentWindow) return;
@@ -50,7 +49,7 @@ function started(frame: HTMLIFrameElement, signal: AbortSignal): Promise<StatusM
       if (subject === "SPLICE.getState") source?.postMessage({ subject: "SPLICE.getState.response", message_id });
       if (subject !== "fencelab.status") return;
       const isLesson = data.page === "whole" && !frame.contentDocument?.querySelector(".fl-self-test");
-      if (status !== "loading" || isLesson) resolve(data);
+      if (status !== "loading" || isLesson) resolve();
     };
     addEventListener("message", hear, { signal });
     setTimeout(resolve, SILENCE_MS);
