@@ -7,7 +7,7 @@ mod program;
 mod prose;
 pub mod reading;
 pub mod snippet;
-mod sql;
+pub mod sql;
 pub mod sql_extras;
 pub mod starter_code;
 

@@ -24,12 +24,34 @@ impl Program {
     /// Its lines are up to a second apart: as far as possible without changing an answer, or who holds a lock.
     #[must_use]
     pub fn in_turn(&self) -> String {
-        let tight = Turns::take(self, Ms::ZERO);
-        let mut spaced = GAPS.into_iter().map(|gap| Turns::take(self, gap));
+        self.timeline_with(None)
+    }
+
+    /// For graders: the timelines in which the first worker stops for good, before its first statement and after each.
+    /// The other workers take their turns `wait` later.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_first_worker_stopped(&self, wait: Ms) -> Vec<String> {
+        let mut alone = self.clone();
+        alone.workers.truncate(1);
+        let all_steps = Turns::take(&alone, Ms::ZERO, None).seen.len();
+        (0..=all_steps).map(|steps| self.timeline_with(Some(Stop { steps, wait }))).collect()
+    }
+
+    fn timeline_with(&self, stop: Option<Stop>) -> String {
+        let tight = Turns::take(self, Ms::ZERO, stop);
+        let mut spaced = GAPS.into_iter().map(|gap| Turns::take(self, gap, stop));
         let lines = spaced.find(|turns| turns.seen == tight.seen).unwrap_or(tight).lines;
         let gap = if self.scene.is_empty() { "" } else { "\n" };
         timeline::format(&format!("{}{gap}{lines}", self.scene))
     }
+}
+
+/// The first worker stops after so many statements, and the next one starts after this wait.
+#[derive(Clone, Copy)]
+struct Stop {
+    steps: usize,
+    wait: Ms,
 }
 
 struct Turns<'p> {
@@ -52,7 +74,7 @@ struct Ending {
 }
 
 impl<'p> Turns<'p> {
-    fn take(program: &'p Program, gap: Ms) -> Self {
+    fn take(program: &'p Program, gap: Ms, mut stop: Option<Stop>) -> Self {
         let timeline = &program.statements.timeline;
         let mut turns = Self {
             timeline,
@@ -64,8 +86,13 @@ impl<'p> Turns<'p> {
         };
         for worker in &program.workers {
             let mut running = RunningWorker::default();
-            while turns.step(worker, &mut running) {
+            while stop.is_none_or(|stop| turns.seen.len() < stop.steps)
+                && turns.step(worker, &mut running)
+            {
                 turns.seen.push((running.clone(), turns.grants()));
+            }
+            if let Some(Stop { wait, .. }) = stop.take() {
+                turns.due = turns.due.plus(wait);
             }
         }
         turns

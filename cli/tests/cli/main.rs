@@ -11,6 +11,7 @@ mod explore;
 mod files;
 mod grade;
 mod gradebook;
+mod leases;
 mod lessons;
 mod manual;
 mod pages;

@@ -113,9 +113,20 @@ fn may_have_prose(code: &str) -> bool {
     Document::parse(code).errors().any(|error| {
         let number = error.line as usize;
         let Some(line) = lines.get(number) else { return false };
-        lines[..number].iter().all(is_blank)
-            || lines[number + 1..].iter().all(is_blank)
-            || !is_typo(line)
+        let is_at_edge =
+            lines[..number].iter().all(is_blank) || lines[number + 1..].iter().all(is_blank);
+        (is_at_edge || !is_typo(line)) && !has_only_bad_lease(line)
+    })
+}
+
+/// Whether a line would declare a lock if its lease had another length, as `lock L lease 30 years` would.
+fn has_only_bad_lease(line: &str) -> bool {
+    let Some((before, after)) = line.split_once(" lease ") else { return false };
+    let words: Vec<&str> = after.split_whitespace().collect();
+    let has_unit_apart = words.first().is_some_and(|word| word.parse::<f64>().is_ok());
+    (1..=1 + usize::from(has_unit_apart)).filter_map(|length| words.get(length..)).any(|rest| {
+        let mended = format!("{before} lease 10s {}", rest.join(" "));
+        first_word(before) == "lock" && Document::parse(&mended).is_readable()
     })
 }
 

@@ -10,7 +10,6 @@ use super::{
 use crate::words;
 use blocks::{Block, has_signs, verbs};
 use fencelab_sql::{Exercise, Scanner};
-use std::collections::BTreeSet;
 
 /// A text with more bytes, or more places where a statement could begin, isn't searched.
 pub const BYTES_MAX: usize = 65_536;
@@ -155,18 +154,28 @@ fn is_migration(code: &str, starter: StarterCode) -> bool {
 
 /// Whether both write something that the exercise's script writes.
 pub fn clash(one: &str, other: &str, starter: StarterCode) -> bool {
-    let both = &written(one, starter) & &written(other, starter);
-    !both.is_disjoint(&written(starter.text(), starter))
+    let [one, other, given] = [one, other, starter.text()].map(|code| written(code, starter));
+    given.iter().any(|name| one.contains(name) && other.contains(name))
 }
 
-/// The columns that this code sets, and the tables that it inserts into or deletes from.
-fn written(code: &str, starter: StarterCode) -> BTreeSet<String> {
-    let mut all = BTreeSet::new();
+/// Whether this code writes something more often than the exercise's script does. A lease's grant, renewal
+/// and release write the same column, but they aren't several tries.
+pub fn repeats_a_write(code: &str, starter: StarterCode) -> bool {
+    let [given, own] = [starter.text(), code].map(|text| written(text, starter));
+    let count = |all: &[String], name| all.iter().filter(|other| *other == name).count();
+    let script = starter.statements(starter.text()).join(" ");
+    let is_deadline = |name: &str| script.contains(&format!(" {name} = :now"));
+    given.iter().any(|name| count(&own, name) > count(&given, name) && !is_deadline(name))
+}
+
+/// The columns that this code sets, and the tables that it inserts into or deletes from, once for each time.
+fn written(code: &str, starter: StarterCode) -> Vec<String> {
+    let mut all = Vec::new();
     for statement in starter.statements(code) {
         let words: Vec<&str> = statement.split(' ').take_while(|word| *word != "where").collect();
         for three in words.windows(3) {
             if let ["set" | ",", name, "="] | [_, "into", name] | ["delete", "from", name] = three {
-                all.insert((*name).to_owned());
+                all.push((*name).to_owned());
             }
         }
     }

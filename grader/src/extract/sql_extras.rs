@@ -53,9 +53,9 @@ pub fn tries(code: &str, starter: StarterCode, exercise: &Exercise) -> Vec<Strin
     for pair in statement_spans(&code, exercise).windows(2) {
         let gap = &code[pair[0].end..pair[1].start];
         let (above, below) = code.split_at(pair[1].start);
-        // `-- 0 rows is fine` belongs to its statement, and is no remark.
-        let has_remark = !gap.trim().is_empty()
-            && Script::read(above).words() == Script::read(&code[..pair[0].end]).words();
+        // A comment such as `-- takes the lock` is part of the script, and no remark.
+        let has_remark =
+            !gap.trim().is_empty() && Script::read(above) == Script::read(&code[..pair[0].end]);
         let is_set_apart = has_caption || has_remark || gap.matches('\n').count() > 1;
         if is_set_apart && starter.can_read(above) && clash(above, below, starter) {
             tries.extend([below.to_owned(), above.to_owned()]);

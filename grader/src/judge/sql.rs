@@ -3,6 +3,7 @@
 use super::grade::Grade;
 use crate::extract::{
     snippet::{Certainty, Snippet},
+    sql::repeats_a_write,
     sql_extras,
     starter_code::StarterCode,
 };
@@ -48,7 +49,14 @@ impl SqlAssignment {
         }
         if matches!(grade, Grade::Fail(_)) {
             let tries = sql_extras::tries(&answer.code, starter, &self.exercise);
-            if !tries.iter().all(|code| matches!(self.grade_script(code, lang), Grade::Fail(_))) {
+            let repeats_a_write = repeats_a_write(&answer.code, starter);
+            let may_be_right = |code: &String| match self.grade_script(code, lang) {
+                Grade::Pass(_) => true,
+                Grade::Fail(_) => false,
+                // Half of a single script lacks its grant or a value, so it can't be run either.
+                Grade::Stopped(_) | Grade::Unread(_) => repeats_a_write,
+            };
+            if tries.iter().any(may_be_right) {
                 answer.doubt(Certainty::Ambiguous);
             }
         }

@@ -1,15 +1,17 @@
 //! An exercise that is a file: its goals replace the student's, and its stores have to stay.
 
 use super::{
+    lease::{Leases, only_postpones},
     level::LevelRules,
     outcome::{Outcome, first_error},
     program,
     story::check_lines_stay,
+    takeover::Stops,
     terms::Terms,
     timeline,
 };
 use crate::{
-    level::Level,
+    level::{Level, Verdict},
     timeline::lines::{Bare, lines},
 };
 use fencelab::{
@@ -27,6 +29,10 @@ pub struct Assignment {
     terms: Terms,
     /// The lines that have to stay.
     kept: Vec<Bare>,
+    /// `None` if answers may do with the leases as they like.
+    leases: Option<Leases>,
+    /// If it's a program with a lease.
+    stops: Option<Stops>,
 }
 
 impl Assignment {
@@ -60,7 +66,10 @@ impl Assignment {
                 ["lock ", "store ", "client "].iter().any(|word| line.text.starts_with(word));
             is_to_break && is_scene || keep.iter().any(|start| line.begins(start))
         });
-        Ok(Self { terms: Terms { document, explorer, level: None, stores }, kept })
+        let leases = Leases::of(&document.parsed.timeline).filter(|_| !is_to_break);
+        let program = document.program.as_ref().zip(leases.as_ref());
+        let stops = program.map(|(program, leases)| Stops::of(program, &stores, leases));
+        Ok(Self { terms: Terms { document, explorer, level: None, stores }, kept, leases, stops })
     }
 
     /// A level's program as an exercise. `result` has the `expect` lines for a run of the workers in turn.
@@ -74,7 +83,13 @@ impl Assignment {
         lang: Lang,
     ) -> Result<Self, String> {
         let mut assignment = Self::new(&level.versions[0].program, &[], explorer, lang)?;
+        let winners = level.versions[1..].iter().filter(|patch| patch.verdict == Verdict::Safe);
+        let winners: Vec<_> = winners.map(|patch| Document::parse(&patch.program)).collect();
         assignment.terms.level = Some(LevelRules { level, result });
+        // What wins on the level's page has to pass here, too.
+        if winners.iter().any(|patch| assignment.check_lease(patch, lang).is_err()) {
+            assignment.leases = None;
+        }
         Ok(assignment)
     }
 
@@ -97,14 +112,45 @@ impl Assignment {
             _ => {}
         }
         let graded = self.with_goals(answer, lang).and_then(|answer| {
-            match (&self.terms.document.program, &answer.program) {
-                (Some(given), Some(own)) => {
-                    program::grade(&self.terms, given, (&answer.parsed, own), lang)
-                }
-                _ => timeline::grade(&self.terms, answer.parsed, lang),
+            let outcome = self.grade(&answer, lang);
+            if !matches!(outcome, Outcome::Fail(_)) {
+                self.check_lease(&answer, lang)?;
             }
+            Ok(outcome)
         });
         graded.unwrap_or_else(Outcome::Fail)
+    }
+
+    /// Grades a text that has the instructor's goals, whatever it does with the leases.
+    fn grade(&self, answer: &Document, lang: Lang) -> Outcome {
+        let graded = match (&self.terms.document.program, &answer.program) {
+            (Some(given), Some(own)) => {
+                program::grade(&self.terms, given, (&answer.parsed, own), lang)
+            }
+            _ => timeline::grade(&self.terms, answer.parsed.clone(), lang),
+        };
+        graded.unwrap_or_else(Outcome::Fail)
+    }
+
+    /// Checks that an answer also works with the exercise's lease, and that a takeover is still possible.
+    fn check_lease(&self, answer: &Document, lang: Lang) -> Result<(), String> {
+        let Some(leases) = &self.leases else { return Ok(()) };
+        let shortened = leases.put_back(answer);
+        if let Some(shortened) = &shortened
+            && let Outcome::Fail(why) = self.grade(shortened, lang)
+        {
+            let postpones = only_postpones(lang);
+            return Err(say!(lang, zh: "{postpones}{why}", en: "{postpones} {why}"));
+        }
+        // A run lasts a day at most, so it couldn't wait for every longer lease.
+        let answer = shortened.as_ref().unwrap_or(answer);
+        match self.stops.as_ref().zip(answer.program.as_ref()) {
+            Some((given, program)) => {
+                let own = Stops::of(program, &self.terms.stores, leases);
+                given.check_kept_by(&own, &self.terms, lang)
+            }
+            None => leases.check_expiry(&answer.parsed, lang).map_err(|why| why.message(lang)),
+        }
     }
 
     /// The student's text with the instructor's goals instead of their own.

@@ -4,6 +4,7 @@
 //! controls and its solution what may change. A file or a level has none of these, so all of its work has to stay.
 
 mod assignment;
+pub(crate) mod lease;
 mod level;
 mod objection;
 pub(crate) mod orders;
@@ -11,6 +12,7 @@ mod outcome;
 mod program;
 mod step;
 pub(crate) mod story;
+mod takeover;
 mod terms;
 mod timeline;
 mod trial;

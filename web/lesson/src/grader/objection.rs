@@ -19,6 +19,8 @@ pub enum Objection {
     Unproved(String),
     /// A client ignores the lock, which breaks any design. This sentence says which.
     IgnoresLock(String),
+    /// It rests on a longer lease, or on one that never expires. This sentence says which.
+    AvoidsExpiry(String),
 }
 
 impl Objection {
@@ -41,7 +43,7 @@ impl Objection {
             Self::Unproved(what) => say!(lang,
                 zh: "这一次可以，但换个次序仍可能出现：{what}。",
                 en: "It works in this run, but another order may still lead to: {what}."),
-            Self::IgnoresLock(sentence) => sentence.clone(),
+            Self::IgnoresLock(sentence) | Self::AvoidsExpiry(sentence) => sentence.clone(),
         }
     }
 }

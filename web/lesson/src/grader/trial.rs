@@ -13,6 +13,45 @@ use fencelab::{
 };
 use std::collections::BTreeMap;
 
+/// What each row of these stores holds at the end of a run, by the names of the store and the row.
+pub fn final_values(
+    parsed: &Parsed,
+    run: &Run,
+    stores: &[String],
+) -> BTreeMap<(String, String), String> {
+    let mut all = BTreeMap::new();
+    for ((store, row), values) in rows(parsed, run, stores) {
+        if let Some(Some(value)) = values.last() {
+            all.insert((store.to_owned(), row.to_owned()), parsed.timeline.cast.value(*value));
+        }
+    }
+    all
+}
+
+/// The value at the start and after each change, for each row of these stores that has any.
+fn rows<'p>(
+    parsed: &'p Parsed,
+    run: &Run,
+    stores: &[String],
+) -> BTreeMap<(&'p str, &'p str), Vec<Option<Value>>> {
+    let cast = &parsed.timeline.cast;
+    let name = |store: StoreId, row: RowId| (cast.store(store).raw(), cast.row(row).raw());
+    let mut rows = BTreeMap::new();
+    for (store, spec) in (0..).map(StoreId).zip(&parsed.timeline.stores) {
+        for (row, value) in &spec.data {
+            rows.insert(name(store, *row), vec![Some(*value)]);
+        }
+    }
+    for change in run.events.iter().flat_map(|it| &it.changes) {
+        if let Change::Row { store, row, state, .. } = change {
+            rows.entry(name(*store, *row)).or_insert_with(|| vec![None]).push(state.value);
+        }
+    }
+    rows.retain(|(store, _), _| stores.iter().any(|it| it == store));
+    rows.values_mut().for_each(Vec::dedup);
+    rows
+}
+
 /// A run of some workers, one after the other. Nothing goes wrong in it by bad luck, so a repair has to get as much done.
 pub struct Trial {
     pub parsed: Parsed,
@@ -51,24 +90,6 @@ impl Trial {
         self.run.verdicts.iter().all(|it| it.holds() || is_cause(it.property))
             && self.run.events.iter().all(|it| !matches!(it.kind, EventKind::Denied { .. }))
             && goals.all(|it| Headline::of_goal(&self.parsed, &self.run, it).is_none())
-    }
-
-    /// The value at the start and after each change, for each row of these stores that has any.
-    fn rows(&self, stores: &[String]) -> BTreeMap<(&str, &str), Vec<Option<Value>>> {
-        let (timeline, mut rows) = (&self.parsed.timeline, BTreeMap::new());
-        for (store, spec) in (0..).map(StoreId).zip(&timeline.stores) {
-            for (row, value) in &spec.data {
-                rows.insert(self.name(store, *row), vec![Some(*value)]);
-            }
-        }
-        for change in self.run.events.iter().flat_map(|it| &it.changes) {
-            if let Change::Row { store, row, state, .. } = change {
-                rows.entry(self.name(*store, *row)).or_insert_with(|| vec![None]).push(state.value);
-            }
-        }
-        rows.retain(|(store, _), _| stores.iter().any(|it| it == store));
-        rows.values_mut().for_each(Vec::dedup);
-        rows
     }
 
     fn name(&self, store: StoreId, row: RowId) -> (&str, &str) {
@@ -112,7 +133,8 @@ impl Trial {
 
     /// What the student's run lacks of this one's result.
     pub fn is_missed_by(&self, own: &Self, stores: &[String], lang: Lang) -> Option<String> {
-        let (is_right, before, after) = (self.is_right(), self.rows(stores), own.rows(stores));
+        let is_right = self.is_right();
+        let [before, after] = [self, own].map(|trial| rows(&trial.parsed, &trial.run, stores));
         for name in before.keys().chain(after.keys()) {
             let [given, changed] =
                 [&before, &after].map(|it| it.get(name).map_or(&[][..], |it| it));

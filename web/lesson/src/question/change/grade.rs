@@ -4,6 +4,7 @@ use super::exercise::{Change, ChangeKind};
 use crate::{
     grader::{
         Objection, Outcome,
+        lease::{Leases, only_postpones},
         orders::{self, Unproved},
         story::{Story, check_lines_stay},
         unlocked::breaks_with_the_lock,
@@ -18,7 +19,7 @@ use fencelab::{
     explore::{Explorer, Options},
     program::Document,
     say,
-    timeline::ast::FinalClaim,
+    timeline::{ast::FinalClaim, parse},
     wording::Lang,
 };
 
@@ -56,9 +57,15 @@ impl Change<String> {
     pub fn grade(&self, text: &str, lang: Lang) -> Grade {
         let goals = goals(text, &self.timeline, &self.goal, &self.names, lang);
         let is_met = goals.iter().all(|goal| goal.is_met);
+        let mut objection = self.check_change(text, is_met, lang).err();
+        if is_met && objection.is_none() && self.kind == ChangeKind::Fix {
+            // An author may want to show just what a longer lease does.
+            objection = self.check_lease(text, lang).err();
+            objection.take_if(|_| self.check_lease(&self.solution, lang).is_err());
+        }
         Grade {
             goals,
-            objection: self.check_change(text, is_met, lang).err(),
+            objection,
             is_smallest: lines_changed(&self.timeline, text)
                 <= lines_changed(&self.timeline, &self.solution),
         }
@@ -182,6 +189,19 @@ impl Change<String> {
         match orders::unproved(own.parsed.text(), claims, explorer) {
             Some(Unproved::Happens(property)) => Err(Objection::in_another_order(property, lang)),
             Some(Unproved::Stopped(..)) | None => Ok(()),
+        }
+    }
+
+    /// Checks that a repair's lease still expires, and that it meets the goal with the exercise's lease, too.
+    fn check_lease(&self, text: &str, lang: Lang) -> Result<(), Objection> {
+        let Some(leases) = Leases::of(&parse(&self.timeline).timeline) else { return Ok(()) };
+        let answer = Document::parse(text);
+        leases.check_expiry(&answer.parsed, lang)?;
+        match leases.put_back(&answer) {
+            Some(shortened) if holds(shortened.parsed.text(), &self.goal) != Ok(true) => {
+                Err(Objection::AvoidsExpiry(only_postpones(lang)))
+            }
+            _ => Ok(()),
         }
     }
 }

@@ -48,6 +48,28 @@ fn a_fix_counts_only_if_it_works_in_every_order() -> Result<(), Words> {
 }
 
 #[test]
+fn a_longer_lease_is_no_fix_unless_it_is_the_solution() {
+    let start = "lock L  lease 10s\n0s A acquire\n0s A work 20s\n11s B acquire\n11s B work 5s\n";
+    let watchdog = start.replace("work 20s", "work 20s renewing every 3s");
+    let item = Change {
+        kind: ChangeKind::Fix,
+        timeline: start.to_owned(),
+        goal: "expect L holder = A at 15s".to_owned(),
+        solution: watchdog.clone(),
+        ..Change::<String>::default()
+    };
+    assert!(item.grade(&watchdog.replace("10s", "60s"), Lang::En).is_right());
+    for lease in ["60s", "forever"] {
+        let answer = start.replace("10s", lease);
+        let objection = item.grade(&answer, Lang::En).objection;
+        assert!(matches!(objection, Some(Objection::AvoidsExpiry(_))), "{objection:?}");
+        assert!(item.was_right(&answer), "a stored answer stays right");
+        let lenient = Change { solution: answer.clone(), ..item.clone() };
+        assert!(lenient.grade(&answer, Lang::En).is_right());
+    }
+}
+
+#[test]
 fn without_options_it_does_not_count_to_remove_or_retime_lines() -> Result<(), Words> {
     let item = exercise(ChangeKind::Fix, FENCE, None, &[])?;
     assert!(item.grade(&with(["any", "token >= seen"]), Lang::En).is_right());
