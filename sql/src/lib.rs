@@ -47,6 +47,7 @@ pub use rule::{
     judge::Rule,
     limit::Limit,
     plan::{Access, Description},
+    recovery::Stuck,
     rows::{ColumnName, Rows, Table},
     settings::Settings,
     trace::{Event, EventKind},

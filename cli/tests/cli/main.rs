@@ -18,6 +18,7 @@ mod pages;
 mod roster;
 mod scores;
 mod sql;
+mod sql_leases;
 mod students;
 mod workbooks;
 mod wrapped;

@@ -22,6 +22,7 @@ use crate::{
         engine::{Engine, START},
         judge::{Judge, Rule},
         limit::{Halt, Limit},
+        recovery::{Precedent, Recovery, precedents, recovery},
         rows::{ColumnName, Table},
         serial::{Serial, serials, token_columns},
         settings::Settings,
@@ -33,7 +34,7 @@ use crate::{
     },
 };
 use fencelab::explore::{Answer, search::search};
-use std::{borrow::Cow, mem::take, ops::ControlFlow};
+use std::{borrow::Cow, mem::take, ops::ControlFlow, time::Duration};
 
 /// In one order, before the retries.
 const LONG_PAUSES: u8 = 2;
@@ -51,8 +52,9 @@ pub fn check(
 ) -> Result<Report, Mistake> {
     let exercise =
         &*if answer.is_some() { exercise.for_answers() } else { Cow::Borrowed(exercise) };
+    let answer = answer.map(|answer| answer.with_idle_workers(exercise));
     let mut report = Report::new(exercise, settings);
-    match check_all_data(&mut report, database, exercise, answer) {
+    match check_all_data(&mut report, database, exercise, answer.as_deref()) {
         Ok(()) => Ok(report),
         Err(Halt::Limit(limit, line)) => Ok(Report {
             answer: Answer::Stopped,
@@ -82,6 +84,7 @@ fn check_all_data(
 ) -> Result<(), Halt> {
     let empty = database.save()?;
     let runs_max = report.settings.runs_max();
+    let mut longer_pause = None;
     for (place, data) in [exercise].into_iter().chain(&exercise.further).enumerate() {
         let mut right = None;
         if let Some(answer) = answer {
@@ -96,12 +99,12 @@ fn check_all_data(
         let watch = inspect(data, &schema, &plan, answer.is_none());
         let mut runner =
             Runner::new(data, &plan, Contents::new(database, &schema, runs_max)?, watch);
-        let serials = match right {
-            Some((serials, result)) => {
+        let (serials, precedents) = match right {
+            Some(Right { serials, result, precedents }) => {
                 runner.result = result;
-                serials
+                (serials, precedents)
             }
-            None => run_serially(&mut runner, &[])?,
+            None => (run_serially(&mut runner, &[])?, Vec::new()),
         };
         report.note_time(&runner, LONG_PAUSES);
         report.varying_columns.clone_from(&runner.result.time_columns);
@@ -126,6 +129,22 @@ fn check_all_data(
             report.doubt = None;
             return Ok(());
         }
+        // The search goes on with the further data, since an example tells a reader more.
+        if report.stuck.is_none() {
+            let needed = check_takeover(report, &mut model.runner, &probe, &precedents)?;
+            longer_pause = longer_pause.max(needed);
+        }
+    }
+    if report.stuck.is_some() {
+        report.answer = Answer::Broken;
+        report.doubt = None;
+        return Ok(());
+    }
+    // The answer's lease outlasts `-- longest pause`, so no order has put it to the test yet.
+    if let Some(pause) = longer_pause {
+        database.load(&empty)?;
+        *report = Report::new(exercise, report.settings);
+        return check_all_data(report, database, &exercise.with_longest_pause(pause), answer);
     }
     report.answer = if report.doubt.is_some() { Answer::NothingToBreak } else { Answer::Safe };
 
@@ -139,6 +158,30 @@ fn check_all_data(
         }
     }
     Ok(())
+}
+
+/// Notes if an answer rules out the exercise's takeovers. Returns the pause that its own takeovers
+/// need, if that's longer than the exercise allows.
+fn check_takeover(
+    report: &mut Report,
+    runner: &mut Runner,
+    probe: &Probe,
+    precedents: &[Precedent],
+) -> Result<Option<Duration>, Halt> {
+    runner.contents.allow_runs(report.settings.runs_max());
+    match recovery(runner, probe, precedents)? {
+        Recovery::Done { needs_pause } => Ok(needs_pause),
+        Recovery::Stuck(stuck) => {
+            // A server that computes something else may get on, but not with a deadline that overflows its column.
+            match &runner.watch.doubts.difference {
+                Some(other) if !matches!(other.kind, DoubtKind::Misfit { .. }) => {
+                    report.doubt.get_or_insert_with(|| other.clone());
+                }
+                _ => report.stuck = Some(stuck),
+            }
+            Ok(None)
+        }
+    }
 }
 
 /// Adds what one set of data shows. `further_data` is its place, unless it's the exercise's own.
@@ -228,19 +271,29 @@ fn fences_of(
     token_columns(&mut Runner::new(exercise, &plan, contents, watch))
 }
 
-/// What [`run_serially`] gives, for an answer, which gets tables of its own.
+/// What the exercise's own script does, and an answer has to do, too.
+struct Right {
+    serials: Vec<Serial>,
+    result: Queries,
+    precedents: Vec<Precedent>,
+}
+
+/// Runs the exercise's own script for an answer, which gets tables of its own.
 fn what_is_right(
     database: &mut dyn Database,
     exercise: &Exercise,
     fences: &[ColumnName],
     runs_max: usize,
-) -> Result<(Vec<Serial>, Queries), Halt> {
+) -> Result<Right, Halt> {
     let (schema, plan) = compile(database, exercise, None)?;
     let watch = inspect(exercise, &schema, &plan, true);
     let mut runner =
         Runner::new(exercise, &plan, Contents::new(database, &schema, runs_max)?, watch);
     let serials = run_serially(&mut runner, fences)?;
-    Ok((serials, runner.result.reset()))
+    runner.contents.allow_runs(runs_max);
+    let probe = probe(&mut runner)?;
+    let precedents = precedents(&mut runner, &probe)?;
+    Ok(Right { serials, result: runner.result.reset(), precedents })
 }
 
 /// Searches again, for wrong rows alone. False also if that search reaches a limit.

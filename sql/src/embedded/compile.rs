@@ -98,7 +98,8 @@ fn missing_comment(exercise: &Exercise, answer: &Script) -> Option<Mistake> {
     if let Some(worker) = workers.find(|worker| lacks_roles || answer.role_of(worker).is_none()) {
         return Some(Problem::MissingRole(worker.name.clone()).at(line));
     }
-    if exercise.script.can_end_job() && !answer.can_end_job() {
+    let has_idle_role = answer.roles.iter().any(|role| role.statements.is_empty());
+    if exercise.script.can_end_job() && !answer.can_end_job() && !has_idle_role {
         return Some(Problem::MissingJobEnd.at(line));
     }
     let has_mark = answer.statements.iter().any(|statement| statement.takes_lock);

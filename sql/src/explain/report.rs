@@ -16,6 +16,7 @@ use crate::{
         lease::{Lease, unexpired_lease},
         limit::{Halt, Limit},
         plan::{Plan, Query, is_same_transaction},
+        recovery::Stuck,
         rows::{ColumnName, is_same},
         settings::Settings,
         trace::Event,
@@ -40,6 +41,8 @@ pub struct Report {
     pub states: u32,
     /// If it's broken: an order that needs no pause and no fault, if possible.
     pub example: Option<Example>,
+    /// It's an answer that rules out a takeover, so it's broken even without an example.
+    pub stuck: Option<Stuck>,
     /// It's broken, but only if a lease expires while its worker is running.
     pub needs_long_pause: bool,
     /// Why it's not proved.
@@ -153,6 +156,7 @@ impl Report {
             answer: Answer::Stopped,
             states: 0,
             example: None,
+            stuck: None,
             needs_long_pause: false,
             doubt: None,
             accepted_doubt: None,

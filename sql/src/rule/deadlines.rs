@@ -35,6 +35,8 @@ pub struct Deadlines {
 #[derive(Default)]
 pub(crate) struct Probe {
     pub(crate) deadlines: Deadlines,
+    /// Each wait from which on some worker acts differently.
+    pub(crate) expiries: BTreeSet<Duration>,
     /// One for each search. Empty if the script reads no clock.
     pub(crate) clocks: Vec<Clock>,
     /// The contents from which a worker may begin its job.
@@ -104,6 +106,7 @@ impl Probe {
         let expiries = rounded(&deadlines(engine, &starts, clock)?);
         self.takeover = find_takeover(engine, &starts, &expiries)?.or(self.takeover);
         self.starts.extend(starts);
+        self.expiries.extend(&expiries);
 
         let mut lengths = expiries.clone();
         lengths.retain(|length| *length <= clock.longest_pause);

@@ -11,6 +11,7 @@ pub(crate) mod lease;
 pub(crate) mod limit;
 pub(crate) mod plan;
 mod polling;
+pub(crate) mod recovery;
 pub(crate) mod rows;
 pub(crate) mod serial;
 pub(crate) mod settings;

@@ -93,6 +93,8 @@ pub struct Script {
     pub statements: Vec<Statement>,
     /// There's at least one.
     pub(crate) roles: Vec<Role>,
+    /// It's an answer that came with its setup and its workers, so its author has left nothing out.
+    is_whole_file: bool,
     /// Those of an answer that can be seen without SQLite.
     pub(crate) mistakes: Vec<Mistake>,
 }
@@ -193,7 +195,7 @@ impl Exercise {
     /// Lets an answer win in spite of the doubts with these [subjects](crate::DoubtKind::subject).
     /// A challenge accepts those that its own fixes have.
     pub fn accept_doubts(&mut self, subjects: &[String]) {
-        self.accepted_doubts = subjects.to_vec();
+        self.accepted_doubts.extend_from_slice(subjects);
         for further in &mut self.further {
             further.accept_doubts(subjects);
         }
@@ -220,6 +222,12 @@ impl Exercise {
         let further = take(&mut exercise.further).into_iter();
         exercise.further = further.map(|data| data.with_lock_as_remark(LARGE_TOKENS)).collect();
         Cow::Owned(exercise)
+    }
+
+    /// The same exercise, with another `-- longest pause`.
+    pub(crate) fn with_longest_pause(&self, pause: Duration) -> Self {
+        let further = self.further.iter().map(|data| data.with_longest_pause(pause));
+        Self { longest_pause: Some(pause), further: further.collect(), ..self.clone() }
     }
 
     fn with_lock_as_remark(self, tokens: Tokens) -> Self {
@@ -265,12 +273,13 @@ impl Script {
     #[must_use]
     pub fn read(text: &str) -> Self {
         let mut parts = Parts::of(text);
+        let is_whole_file = !parts.workers.is_empty() && !parts.setup.is_empty();
         if parts.workers.is_empty() {
             parts.roles = vec![RolePart { statements: parts.setup, ..RolePart::default() }];
         }
         let mut script = Self::new(parts.roles);
         parts.mistakes.append(&mut script.mistakes);
-        Self { mistakes: parts.mistakes, ..script }
+        Self { mistakes: parts.mistakes, is_whole_file, ..script }
     }
 
     /// Reads an answer.
@@ -291,6 +300,7 @@ impl Script {
             migration: Vec::new(),
             statements: Vec::new(),
             roles: Vec::new(),
+            is_whole_file: false,
             mistakes: Vec::new(),
         };
         for part in parts {
@@ -314,6 +324,21 @@ impl Script {
             }
         }
         self.roles.push(Role { workers, statements: start..self.statements.len() });
+    }
+
+    /// This answer, in which the workers do nothing that its author has deleted from the exercise's
+    /// file, such as a reaper.
+    pub(crate) fn with_idle_workers(&self, exercise: &Exercise) -> Cow<'_, Self> {
+        let named: Vec<_> = self.roles.iter().flat_map(|role| &role.workers).collect();
+        let all = exercise.workers.iter().map(|worker| worker.name.clone());
+        let (kept, deleted): (Vec<_>, Vec<_>) = all.partition(|name| named.contains(&name));
+        let has_only_deleted = kept.len() == named.len() && !deleted.is_empty();
+        if !self.is_whole_file || !has_only_deleted || exercise.script.roles.len() == 1 {
+            return Cow::Borrowed(self);
+        }
+        let mut script = self.clone();
+        script.add_role(RolePart { workers: deleted, ..RolePart::default() });
+        Cow::Owned(script)
     }
 
     /// Whether one role can end another's job. With a single role, `-- ends the job` is a remark.

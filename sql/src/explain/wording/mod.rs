@@ -5,6 +5,7 @@ mod doubt;
 mod hint;
 mod phrases;
 mod server;
+mod stuck;
 mod summary;
 mod time;
 mod turns;

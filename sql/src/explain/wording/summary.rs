@@ -3,7 +3,7 @@
 use super::{
     cause, doubt, hint,
     phrases::{faults, limit, lines},
-    server, time,
+    server, stuck, time,
     turns::turns,
 };
 use crate::{
@@ -62,6 +62,8 @@ fn bad_news(report: &Report, lang: Lang) -> Summary {
             .any(|hint| matches!(hint, Hint::UnmarkedGrant(_) | Hint::JobLeftUndone { .. }));
         let clue = example.clue.as_ref().filter(|_| !lacks_comment);
         cause::verdict_and_reasons(example, clue, report.lock, lang)
+    } else if let Some(found) = &report.stuck {
+        stuck::verdict_and_reasons(found, lang)
     } else if let Some(found) = &report.doubt {
         let [why, advice] = doubt::reason_and_advice(found, lang);
         let refusal = report.server.as_ref().and_then(|run| server::last_refusal(run, lang));

@@ -9,8 +9,8 @@ use fencelab_lesson::{
     sql::challenge::{ChallengeView, Fix, Request, Table},
 };
 use fencelab_sql::{
-    Exercise, Mistake, Report, Script, Settings, Sqlite, Worker, setup_and_script, starting_tables,
-    wording,
+    Exercise, Mistake, Report, Script, Settings, Sqlite, Stuck, Worker, setup_and_script,
+    starting_tables, wording,
 };
 use serde::Deserialize;
 use std::{collections::BTreeSet, path::Path};
@@ -92,12 +92,16 @@ impl ChallengeFile {
         let mut reports = vec![self.not_safe_yet(&exercise, settings).map_err(at("sql"))?];
         let tables = tables(&exercise);
         self.add_further_data(&mut exercise, settings).map_err(at("further_data"))?;
-        let mut fixes = Vec::new();
-        for fix in &self.fixes {
-            let (script, report) = self.unbroken(fix, &exercise, settings).map_err(at("fixes"))?;
-            fixes.push(script);
-            reports.push(report);
+        let mut accepted_doubts = Vec::new();
+        let mut judged = self.unbroken_fixes(&exercise, settings);
+        if judged.is_err() {
+            // A fix may fail only because it rules out a takeover. Readers may then do as its author does.
+            accepted_doubts.push(Stuck::SUBJECT.to_owned());
+            exercise.accept_doubts(&accepted_doubts);
+            judged = self.unbroken_fixes(&exercise, settings);
         }
+        let (fixes, fix_reports) = judged.map_err(at("fixes"))?;
+        reports.extend(fix_reports);
         if self.fixes.is_empty() {
             return Err(at("fixes")(Problem::new(bilingual!(
                 zh: "看不出这一关能不能通过：加上[[fixes]]，写上title和script",
@@ -106,7 +110,7 @@ impl ChallengeFile {
         }
         let scripts = fixes.iter().chain([&exercise.script]);
         let words = scripts.flat_map(Script::words).flatten().collect();
-        let accepted_doubts = doubts::accept(&mut exercise, &fixes, &mut reports);
+        accepted_doubts.extend(doubts::accept(&mut exercise, &fixes, &mut reports));
         Ok(Challenge {
             id: id.to_owned(),
             written: self,
@@ -162,6 +166,14 @@ impl ChallengeFile {
             })?;
         }
         Ok(())
+    }
+
+    fn unbroken_fixes(
+        &self,
+        exercise: &Exercise,
+        settings: Settings,
+    ) -> Result<(Vec<Script>, Vec<Report>), Problem> {
+        self.fixes.iter().map(|fix| self.unbroken(fix, exercise, settings)).collect()
     }
 
     /// A fix that isn't proved is no mistake, since earlier releases have called more scripts safe.

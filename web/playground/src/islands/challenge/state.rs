@@ -5,6 +5,7 @@ use crate::sql::{
     check::{Check, CheckAct},
     reply::Reply,
 };
+use fencelab::explore::Answer;
 use fencelab_lesson::record::{ChallengeProgress, Move};
 use std::rc::Rc;
 use yew::Reducible;
@@ -113,7 +114,8 @@ impl State {
         };
         // Checking the given script is how a reader sees its bug.
         let is_given = self.check.script == self.data.challenge.script;
-        if self.own_script.is_none() && !is_given && self.stage != Stage::Edit {
+        let is_broken = verdict.report().is_some_and(|report| report.answer == Answer::Broken);
+        if self.own_script.is_none() && !is_given && (verdict.is_safe() || is_broken) {
             self.answer = Some(verdict.is_safe());
             self.made = Some(if verdict.is_safe() { Move::Solve } else { Move::WrongAnswer });
             self.is_solved |= verdict.is_safe();

@@ -81,6 +81,17 @@ fn only_a_verdict_on_the_readers_own_script_is_an_answer() {
 }
 
 #[test]
+fn a_script_that_rules_out_a_takeover_is_a_wrong_answer_without_a_replay() {
+    let mut verdict = checked(Answer::Broken, "", &[]);
+    if let Reply::Checked { report, .. } = &mut verdict {
+        report.example = None;
+    }
+    let heard = Act::Check(CheckAct::Hear(Rc::new(verdict)));
+    let state = after(fresh(), [edit("mine"), START, heard]);
+    assert_eq!((state.stage, state.answer), (Stage::Edit, Some(false)));
+}
+
+#[test]
 fn safe_never_stands_beside_another_script() {
     let late = after(fresh(), [edit("right"), START, edit("wrong"), hear("safe")]);
     assert!(late.check.verdict.is_none() && late.answer.is_none());
