@@ -8,8 +8,8 @@ use crate::{
 
 const VERSION: &str = "0.51.0";
 
-/// The commit of the last release.
-const BASELINE: &str = "346db866d373fc7fcc8b8fcecc974741af0ed0c4";
+/// The last commit that changed the API on purpose. The changelog has the upgrade step.
+const BASELINE: &str = "2b34abdc9e93753903f5ce586906e26975870d71";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {

@@ -85,7 +85,7 @@ export class EmbedAnswers implements Entries {
     return earlierTasks(this.#lesson) ?? [...current, ...spare.filter(isBegun)];
   }
 
-  // "Try again" deletes an answer, but leaves the first answer and an exercise's text.
+  // In an attempt of that age, "Try again" has deleted the answer, but left the first answer and an exercise's text.
   #isBegun(question: string): boolean {
     const { answer, beside } = keysOf(this.#lesson, question);
     const names = [answer, beside, `right:${question}`, `first:${question}`];
@@ -121,7 +121,7 @@ export class EmbedAnswers implements Entries {
     this.#mark(`right:${question}`);
   }
 
-  // "Try again" deletes the answer itself.
+  // The mark outlasts the answer itself, which "Take it again" deletes.
   keepWrong(question: string): void {
     this.#mark(`wrong:${question}`);
   }

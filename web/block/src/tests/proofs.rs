@@ -129,7 +129,8 @@ fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
     let text =
         changed(&readme().join("\n"), &[("B's price.\n", "B's price.\n\nOne write a grant.\n")]);
     let fix = claim(&text).fix.expect("a fix");
-    assert_eq!(fix.patch.en, " if lock.renew():\n-    save(price)\n+    save(price, lock.token)\n");
+    let added = "+    save(price, lock.number)  # grows with each holder. 0 rows: stop\n";
+    assert_eq!(fix.patch.en, format!(" if lock.renew():\n-    save(price)\n{added}"));
     assert_eq!(
         [fix.promise.en, fix.limit.en],
         ["A still wakes up and writes, but never over B's price.", "One write a grant."]
