@@ -19,6 +19,7 @@ mod library_equal_tokens;
 #[path = "../documented/rust/library_late_write.rs"]
 mod library_late_write;
 #[path = "../documented/rust/library_own_worker.rs"]
+#[expect(clippy::unwrap_used, reason = "the manual's test has it")]
 mod library_own_worker;
 #[path = "../documented/rust/library_renewal.rs"]
 mod library_renewal;
