@@ -1,10 +1,12 @@
 //! Checks any text, as `fencelab check` does.
 
 use crate::{
-    explore::{Answer, Explorer, Options, Report},
+    explore::{Answer, Explorer, Options, Report, Slip},
     program::{Diagnostic, Document},
     run::{Run, run},
-    wording::Lang,
+    timeline::Parsed,
+    verdict::{Headline, Impact},
+    wording::{Lang, report::not_proved_for},
 };
 use std::{error::Error, fmt, ops::ControlFlow};
 
@@ -12,7 +14,8 @@ use std::{error::Error, fmt, ops::ControlFlow};
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Check {
-    /// A program passes if it's safe in every order. A timeline passes if its one run meets its expectations and goals.
+    /// A program passes if it's safe in every order. A timeline passes if its one run meets its expectations and goals,
+    /// unless a misspelt name or a goal about the wrong row may be why.
     pub passed: bool,
     /// For a program: what came of trying every order.
     pub report: Option<Report>,
@@ -70,6 +73,22 @@ pub fn check(text: &str, options: Options) -> Result<Check, Unreadable> {
     Explorer::new(options).check(text)
 }
 
+/// A slip that may be the only reason why a timeline meets its expectations and goals.
+fn hiding_slip(timeline: &Parsed, run: &Run) -> Option<Slip> {
+    let slip = Slip::of(timeline)?;
+    let is_harmless = Headline::of(timeline, run).impact() != Impact::Harm;
+    // A counterexample expects its harm, and may leave another goal's row alone.
+    let shows_its_harm = !is_harmless && !run.expectations.is_empty();
+    (!shows_its_harm).then_some(slip)
+}
+
+/// Why a timeline that meets its expectations and goals still doesn't pass.
+#[doc(hidden)]
+#[must_use]
+pub fn why_unproved(timeline: &Parsed, run: &Run, lang: Lang) -> Option<String> {
+    hiding_slip(timeline, run).map(|slip| not_proved_for(&slip, lang))
+}
+
 impl Explorer {
     /// As [`check`].
     ///
@@ -83,7 +102,8 @@ impl Explorer {
         let timeline = document.timeline();
         let run = run(&timeline.timeline);
         if !document.is_program {
-            let passed = !run.cut && Document::passes(&timeline, &run);
+            let is_proved = hiding_slip(&timeline, &run).is_none();
+            let passed = !run.cut && Document::passes(&timeline, &run) && is_proved;
             return Ok(Check { passed, report: None, run });
         }
         let report = self.report(&document.parsed, &mut |_| ControlFlow::Continue(()));

@@ -146,7 +146,7 @@ pub mod verdict;
 mod word;
 pub mod wording;
 
-pub use check::{Check, Unreadable, check};
+pub use check::{Check, Unreadable, check, why_unproved};
 pub use compat::{differ, flip, handle, offer, say, setting};
 pub use facade::{
     Lease, LockBackup, LockError, LockService, Store, StoreBackup, Versioned, Written,

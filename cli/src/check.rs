@@ -172,6 +172,9 @@ fn text_line(document: &Document, explorer: Explorer, lang: Lang) -> (u8, String
     let all = run.expectations.len();
     let mut unmet = run.expectations.iter().filter(|it| !it.passed);
     let Some(first) = unmet.next() else {
+        if let Some(why) = fencelab::why_unproved(parsed, &run, lang) {
+            return (explore::status(fencelab::explore::Answer::NothingToBreak), why);
+        }
         let line = match (all, lang) {
             (0, Lang::Zh) => "没有写预期".to_owned(),
             (0, Lang::En) => "nothing is expected".to_owned(),

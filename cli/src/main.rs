@@ -71,7 +71,7 @@ enum Command {
     /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches.
     /// Exit status: 0 if all expectations are met, 1 if one isn't, a program or script is broken, a key is wrong or a
     /// lesson has a mistake, 2 if a file can't be read or the server can't be used, 3 if a search stopped early, 4 if a
-    /// script isn't proved safe.
+    /// text isn't proved safe.
     #[command(
         after_help = "Examples: fencelab check *.tl\n          fencelab check NOTES.md\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
     )]

@@ -103,7 +103,7 @@ pub(crate) enum Slip {
 
 impl Slip {
     /// The first slip of a timeline, or of a program's statements.
-    pub(super) fn of(parsed: &Parsed) -> Option<Self> {
+    pub(crate) fn of(parsed: &Parsed) -> Option<Self> {
         if let Some(misspelling) = &parsed.misspelling {
             return Some(Self::Name(misspelling.clone()));
         }

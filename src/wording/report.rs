@@ -192,7 +192,7 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
     }
 }
 
-fn not_proved_for(slip: &Slip, lang: Lang) -> String {
+pub(crate) fn not_proved_for(slip: &Slip, lang: Lang) -> String {
     match slip {
         Slip::Name(name) => {
             let why = headline::misspelling(name, lang);

@@ -46,7 +46,7 @@ fn explored(text: &str) -> Report {
 /// A client, a row and a task, each with the first name twice and the second once.
 fn stories(usual: &str, other: &str) -> [String; 3] {
     [
-        format!("lock L\n{usual} acquire\n{other} pause 1s\n{usual} release"),
+        format!("lock L\n{usual} acquire\n{other} renew\n{usual} release"),
         format!("store S\nA write +1 row {usual}\nB write +2 row {other}\nA read row {usual}"),
         format!("A work 1s task {other}\nB work 1s task {usual}\nC work 1s task {usual}"),
     ]
@@ -100,6 +100,35 @@ fn names_that_count_or_are_other_words_are_no_slips() {
             assert_eq!(Document::parse(&story).diagnostics, [], "{story}");
         }
     }
+}
+
+#[test]
+fn a_client_that_is_only_paused_is_taken_for_any_name_near_it() {
+    let story = |usual, paused| format!("lock L\n{usual} acquire\n{paused} pause 20s\n");
+    let slips = [
+        ("worker1", "worker"),
+        ("worker1", "workerl"),
+        ("节点1", "结点1"),
+        ("客户端甲", "客户段甲"),
+    ];
+    for (meant, typed) in slips {
+        assert_eq!(repaired(&story(meant, typed), "misspelt-name"), story(meant, meant));
+    }
+    for (one, other) in
+        [("worker1", "worker2"), ("worker1", "worker10"), ("pod-a", "pod-b"), ("A", "B")]
+    {
+        assert_eq!(Document::parse(&story(one, other)).diagnostics, [], "{other}");
+    }
+}
+
+#[test]
+fn a_timeline_does_not_pass_by_a_slip() {
+    let passes = |text: &str| check(text, Options::default()).expect("it's readable").passed;
+    assert!(!passes(&format!("{MISSPELT_WORKER}expect acknowledged-write-lost holds")));
+
+    let oversold = "store Stock  rows apple = 1\nA write -1 row apple\nB write -1 row apple\nalways Stock >= 0\n";
+    assert!(!passes(oversold));
+    assert!(passes(&format!("{oversold}expect oversold violated")));
 }
 
 #[test]
@@ -187,6 +216,8 @@ fn a_goal_is_tested_by_any_line_that_could_write_its_row() {
 #[test]
 fn the_store_that_a_repair_adds_keeps_the_accident() {
     assert_eq!(headline(&repaired(NO_STORE, "no-store")).as_text(), "overwritten");
+    let named = NO_STORE.replace("\"paid\"", "\"paid\" to orders");
+    assert!(repaired(&named, "no-store").starts_with("store orders  accepts any\n"));
 }
 
 #[test]

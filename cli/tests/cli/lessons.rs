@@ -109,6 +109,7 @@ fn a_script_that_is_only_not_proved_is_still_built() {
     assert!(out.contains("(sql): warning: readers") && out.contains("Not proved safe"), "{out}");
 
     replace(&file, ":body || :s", "'same'");
+    replace(&file, "SELECT body FROM doc WHERE id = :id;\n", "");
     for (lang, told) in [("en", "no order breaks this one. Safe"), ("zh", "没有顺序能弄坏它")]
     {
         let (code, out, _) = fencelab(&["check", path(&folder), "--lang", lang], "");

@@ -12,9 +12,6 @@ use super::{
 };
 use fencelab_sql_lexer::plain;
 
-/// A comment this short is about `never` wherever it has that word, as in `-- should never happen`.
-const PHRASE_WORDS_MAX: usize = 3;
-
 /// How a comment resembles a heading.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Likeness {
@@ -22,7 +19,7 @@ enum Likeness {
     Label,
     /// `-- never.`, `-- nevr` or `/* never */`
     Misspelt,
-    /// `-- never below zero`
+    /// `-- never below zero` or `-- the stock is never negative`
     Sentence,
 }
 
@@ -77,9 +74,12 @@ impl Lookalike {
         }
         // Chinese follows without a space.
         let first = words.first()?.split(|letter: char| !letter.is_ascii()).next();
-        let is_sentence =
-            first == Some(NEVER) || words.len() <= PHRASE_WORDS_MAX && words.contains(&NEVER);
+        let is_sentence = first == Some(NEVER) || words.contains(&NEVER);
         is_sentence.then_some(Self { word: NEVER, likeness: Likeness::Sentence })
+    }
+
+    pub(super) fn is_sentence(self) -> bool {
+        self.likeness == Likeness::Sentence
     }
 
     /// For a comment on a line of its own.

@@ -282,7 +282,11 @@ impl Parts {
         follows_statement: bool,
     ) -> Meaning {
         let is_within_statement = !self.open_tokens.is_empty() && !is_bare_heading(&comment.text);
-        if is_within_statement || self.current == Part::headed_by(lookalike.word) {
+        // Right below `-- result`, a sentence describes that result.
+        let describes_result =
+            self.current == Part::Result && self.result.is_empty() && lookalike.is_sentence();
+        let repeats_heading = self.current == Part::headed_by(lookalike.word);
+        if is_within_statement || describes_result || repeats_heading {
             return Meaning::Remark;
         }
         match self.current_statements().last().filter(|_| follows_statement) {

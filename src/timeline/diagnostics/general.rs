@@ -291,11 +291,20 @@ pub(super) fn general_message(problem: &Problem, lang: Lang) -> [String; 2] {
         ],
         Problem::MisspeltName { word, name, kind } => {
             let what = kind_in_words(kind, lang);
+            let declaration = match kind.parse() {
+                Ok(NameKind::Row) => {
+                    say!(lang, zh: "，或者在store那一行写rows {name}, {word}", en: ", or add `rows {name}, {word}` to the store's line")
+                }
+                Ok(NameKind::Client) => {
+                    say!(lang, zh: "，或者各写一行client声明", en: ", or declare each in a `client` line")
+                }
+                _ => String::new(),
+            };
             [
                 say!(lang, zh: "“{word}”像是“{name}”写错了", en: "`{word}` looks like a misspelling of `{name}`"),
                 say!(lang,
-                    zh: "它们算两个{what}。如果确实是两个，把名字改得差别大一些",
-                    en: "they count as two {what}s; if you mean two, give them names that differ more"),
+                    zh: "它们算两个{what}。如果确实是两个，把名字改得差别大一些{declaration}",
+                    en: "they count as two {what}s; if you mean two, give them names that differ more{declaration}"),
             ]
         }
         Problem::LockExpires => [

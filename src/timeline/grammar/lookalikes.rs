@@ -2,9 +2,13 @@
 //! declaration, so `a` for `A`, or `wroker1` for `worker1`, would silently be a second one.
 
 use super::{error::Diagnostic, name_kind::NameKind, problem::Problem};
-use crate::timeline::{
-    limits::DIAGNOSTICS_MAX,
-    words::{NameParts, Span, Word, fold, unquoted},
+use crate::{
+    ids::ClientId,
+    timeline::{
+        ast::{Action, AskKind, Line, Statement},
+        limits::DIAGNOSTICS_MAX,
+        words::{NameParts, Span, Word, fold, unquoted},
+    },
 };
 
 /// A name that was probably meant to be another. Until it's repaired, a good ending may be due to the mistake.
@@ -32,6 +36,8 @@ struct Name {
     parts: NameParts,
     uses: usize,
     is_declared: bool,
+    /// It's a client that sends a request or does a job, and isn't only paused, crashed or cut off.
+    acts: bool,
     acquires: bool,
 }
 
@@ -48,6 +54,18 @@ impl Name {
     fn may_be(&self, other: &Self) -> bool {
         let is_deliberate = |name: &Self| name.is_declared || name.acquires;
         self.kind == other.kind && !(is_deliberate(self) && is_deliberate(other))
+    }
+
+    /// A client that does nothing itself has no effect on the story, so any name near it was probably meant.
+    fn is_slip_of(&self, other: &Self) -> bool {
+        let has_one_idle = self.is_idle() != other.is_idle();
+        self.may_be(other)
+            && (self.parts.is_slip_of(&other.parts)
+                || has_one_idle && self.parts.is_near(&other.parts))
+    }
+
+    fn is_idle(&self) -> bool {
+        self.kind == NameKind::Client && !self.acts && !self.is_declared
     }
 
     fn warning(&self, problem: Problem) -> Diagnostic {
@@ -72,6 +90,7 @@ impl Lookalikes {
             parts: NameParts::of(unquoted(word.text)),
             uses: 1,
             is_declared,
+            acts: false,
             acquires: false,
         });
     }
@@ -83,10 +102,10 @@ impl Lookalikes {
         }
     }
 
-    /// Notes that a client asks for a lock.
-    pub(super) fn note_acquire(&mut self, client: u32) {
-        if let Some(name) = self.find(NameKind::Client, client) {
-            name.acquires = true;
+    fn note_action(&mut self, client: ClientId, action: &Action) {
+        if let Some(name) = self.find(NameKind::Client, client.0) {
+            name.acts |= !matches!(action, Action::Pause(_));
+            name.acquires |= matches!(action, Action::Ask(ask) if ask.kind == AskKind::Acquire);
         }
     }
 
@@ -95,7 +114,13 @@ impl Lookalikes {
     }
 
     /// Returns the warnings, and the first misspelling among them.
-    pub(super) fn finish(self) -> (Vec<Diagnostic>, Option<Misspelling>) {
+    pub(super) fn finish(mut self, lines: &[Line]) -> (Vec<Diagnostic>, Option<Misspelling>) {
+        for line in lines {
+            if let Statement::Do(client, action) = &line.statement {
+                self.note_action(*client, action);
+            }
+        }
+
         let mut warnings = Vec::new();
         let mut misspellings = Vec::new();
         for (place, name) in self.names.iter().enumerate() {
@@ -103,11 +128,10 @@ impl Lookalikes {
                 break;
             }
             let earlier = &self.names[..place];
-            let is_slip = |other: &&Name| other.may_be(name) && other.parts.is_slip_of(&name.parts);
             if let Some(other) = earlier.iter().find(|other| other.looks_like(name)) {
                 warnings.push(case_warning(name, other));
                 misspellings.extend(other.may_be(name).then(|| name.in_place_of(other)));
-            } else if let Some(other) = earlier.iter().find(is_slip) {
+            } else if let Some(other) = earlier.iter().find(|other| other.is_slip_of(name)) {
                 let is_later_right = self.weight(name) > self.weight(other);
                 let (typed, meant) = if is_later_right { (other, name) } else { (name, other) };
                 warnings.push(slip_warning(typed, meant));
@@ -117,12 +141,12 @@ impl Lookalikes {
         (warnings, misspellings.into_iter().next())
     }
 
-    /// How much speaks for a spelling: a declaration, and then its uses. Those of `worker2` speak for `worker1`, too.
-    fn weight(&self, name: &Name) -> (bool, usize) {
+    /// How much speaks for a spelling: a declaration, a request, and then its uses. Those of `worker2` count for `worker1`, too.
+    fn weight(&self, name: &Name) -> (bool, bool, usize) {
         let is_sibling =
             |other: &&Name| other.kind == name.kind && other.parts.is_sibling_of(&name.parts);
         let uses: usize = self.names.iter().filter(is_sibling).map(|other| other.uses).sum();
-        (name.is_declared, uses + name.uses)
+        (name.is_declared, !name.is_idle(), uses + name.uses)
     }
 }
 

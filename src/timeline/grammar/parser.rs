@@ -172,7 +172,7 @@ impl<'t> Parser<'t> {
         diagnostics.extend(drag_warnings);
         diagnostics.extend(out_of_order(&self.statements));
         diagnostics.extend(self.names.stores.iter().filter_map(unused_lock));
-        let (lookalikes, misspelling) = self.names.lookalikes.finish();
+        let (lookalikes, misspelling) = self.names.lookalikes.finish(&self.statements);
         diagnostics.extend(lookalikes);
         sort_diagnostics(&mut diagnostics);
         let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);

@@ -340,7 +340,7 @@ impl SymbolTable {
     pub(super) fn lock(&mut self, name: Option<Word>, here: Word) -> Result<LockId, ParseError> {
         if self.locks.is_empty() {
             let is_reported = std::mem::replace(&mut self.reported_no_lock, true);
-            let name = self.free_name(["L", "L1", "lock1"]);
+            let name = self.free_name(name, ["L", "L1", "lock1"]);
             let line = format!("lock {name}  lease 10s  tokens from 1\n");
             return Err(missing_line(is_reported, here, &line, |line| Problem::NoLock { line }));
         }
@@ -367,16 +367,17 @@ impl SymbolTable {
         all.filter(|(_, spec)| spec.half_of.is_none()).map(|(lock, _)| lock)
     }
 
-    /// The first of these names that isn't taken.
-    fn free_name(&self, names: [&'static str; 3]) -> &'static str {
-        names.into_iter().find(|name| self.kind(name).is_none()).unwrap_or(names[0])
+    /// The name that a line has given, or else the first of these that isn't taken.
+    fn free_name<'t>(&self, given: Option<Word<'t>>, names: [&'static str; 3]) -> &'t str {
+        let given = given.filter(|name| check_name(*name).is_ok()).map(|name| name.text);
+        given.into_iter().chain(names).find(|name| self.kind(name).is_none()).unwrap_or(names[0])
     }
 
     /// The store with this name or, without a name, the only store.
     pub(super) fn store(&mut self, name: Option<Word>, here: Word) -> Result<StoreId, ParseError> {
         if self.stores.is_empty() {
             let is_reported = std::mem::replace(&mut self.reported_no_store, true);
-            let name = self.free_name(["S", "S1", "store1"]);
+            let name = self.free_name(name, ["S", "S1", "store1"]);
             // A fence would remove the accident that the author wants to show.
             let line = format!("store {name}  accepts any\n");
             return Err(missing_line(is_reported, here, &line, |line| Problem::NoStore { line }));

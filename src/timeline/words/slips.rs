@@ -39,6 +39,14 @@ impl NameParts {
         }
     }
 
+    /// Whether the names differ in one sign, and don't just count: `worker` and `worker1`, or `结点1` and `节点1`.
+    pub(crate) fn is_near(&self, other: &Self) -> bool {
+        let (own, theirs) = (self.0.concat(), other.0.concat());
+        let is_counting = self.0.len() == other.0.len() && self.is_sibling_of(other);
+        let (removed, added) = difference(&own, &theirs);
+        removed.len() <= 1 && added.len() <= 1 && own.len().min(theirs.len()) >= 3 && !is_counting
+    }
+
     /// Whether the names have the same words, whatever their numbers and single letters: `worker1` and `worker2`.
     pub(crate) fn is_sibling_of(&self, other: &Self) -> bool {
         self.words().eq(other.words())
@@ -68,21 +76,27 @@ fn is_slip(one: &[char], other: &[char]) -> bool {
     if is_number(one) || is_number(other) {
         return false;
     }
-    let start = one.iter().zip(other).take_while(|(a, b)| a == b).count();
-    let backward = one[start..].iter().rev().zip(other[start..].iter().rev());
-    let end = backward.take_while(|(a, b)| a == b).count();
     let length = one.len().max(other.len());
-
-    match (&one[start..one.len() - end], &other[start..other.len() - end]) {
+    match difference(one, other) {
         ([a, b], [c, d]) => a == d && b == c && length >= 3,
         ([added], []) | ([], [added]) => *added < FIRST_IDEOGRAPH && length >= 4,
         ([a], [b]) => {
-            let is_counting = end == 0 && is_counting_letter(*a) && is_counting_letter(*b);
+            let is_last = one.last() != other.last();
+            let is_counting = is_last && is_counting_letter(*a) && is_counting_letter(*b);
             // Another first letter mostly makes another word: `reader` and `leader`.
-            *a.max(b) < FIRST_IDEOGRAPH && length >= 4 && start > 0 && !is_counting
+            let is_first = one.first() != other.first();
+            *a.max(b) < FIRST_IDEOGRAPH && length >= 4 && !is_first && !is_counting
         }
         _ => false,
     }
+}
+
+/// What's left of both words without their common beginning and end.
+fn difference<'w>(one: &'w [char], other: &'w [char]) -> (&'w [char], &'w [char]) {
+    let start = one.iter().zip(other).take_while(|(a, b)| a == b).count();
+    let backward = one[start..].iter().rev().zip(other[start..].iter().rev());
+    let end = backward.take_while(|(a, b)| a == b).count();
+    (&one[start..one.len() - end], &other[start..other.len() - end])
 }
 
 /// The letters that number things, as in `nodea` and `nodeb`.

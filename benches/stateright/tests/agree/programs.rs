@@ -20,7 +20,8 @@ fn agreed(text: &str, faults: u8, only_clients_fail: bool) -> Names {
     let (mut broken, harm): (Names, Names) = found.partition(|it| GOALS.contains(it) == has_goals);
 
     let ours = explored(text, Options { faults, only_clients_fail, ..Options::default() });
-    let answer = if broken.is_empty() { Answer::Safe } else { Answer::Broken };
+    let unbroken = if has_unwritten_goal(text) { Answer::NothingToBreak } else { Answer::Safe };
+    let answer = if broken.is_empty() { unbroken } else { Answer::Broken };
     // Fencelab names only one of the goals that can be missed.
     let named = names(&ours.broken);
     if has_goals && !named.is_disjoint(&broken) {
@@ -32,6 +33,14 @@ fn agreed(text: &str, faults: u8, only_clients_fail: bool) -> Names {
         "Fencelab (left) and stateright, {faults} faults, only clients fail: {only_clients_fail}\n{text}"
     );
     broken
+}
+
+/// Whether a goal is about one of two stores that no line writes to. With two stores, each write names its own.
+fn has_unwritten_goal(text: &str) -> bool {
+    let lines: Vec<Vec<&str>> = text.lines().map(|line| line.split(' ').collect()).collect();
+    let has_two_stores = lines.iter().filter(|words| words[0] == "store").count() > 1;
+    let mut goals = lines.iter().filter(|words| ["always", "finally"].contains(&words[0]));
+    has_two_stores && goals.any(|goal| !text.contains(&format!(" to {}", goal[1])))
 }
 
 fn names(findings: &[Finding]) -> Names {

@@ -67,10 +67,10 @@ pub fn hint(hint: &Hint, lock: Lock, lang: Lang) -> String {
 pub(super) fn unused_result(line: u32, column: Option<&str>, lang: Lang) -> String {
     match column {
         Some(column) => say!(lang,
-            zh: "第{line}行查出的`{column}`没有用到，不管它是多少，客户端都会继续执行。如果你的代码里有判断`{column}`的`if`，我们没有检查到。请把继续执行的条件写进SQL，例如在后面加一句`SELECT 1 WHERE :{column} = …;`，再检查一次。如果没有这样的条件，删掉这条查询。",
-            en: "`{column}` from line {line} is never used, so the worker goes on whatever its value. If your code has an `if` on `{column}`, that wasn't checked. Put the condition for going on into the SQL, as in `SELECT 1 WHERE :{column} = …;` after that query, and check again. If there's no such condition, leave the query out."),
+            zh: "第{line}行查出的`{column}`没有用到，不管它是多少，客户端都会继续执行。如果你的代码里有判断`{column}`的`if`，我们没有检查到。请把继续执行的条件写进SQL，例如在后面加一句`SELECT 1 WHERE :{column} = …;`，再检查一次。如果只是查有没有这一行，写`SELECT 1`；否则删掉这条查询。",
+            en: "`{column}` from line {line} is never used, so the worker goes on whatever its value. If your code has an `if` on `{column}`, that wasn't checked. Put the condition for going on into the SQL, as in `SELECT 1 WHERE :{column} = …;` after that query, and check again. If the query only tests for a row, write `SELECT 1`. Otherwise, leave it out."),
         None => say!(lang,
-            zh: "第{line}行的结果没有用到，不管查到什么，客户端都会继续执行。如果你的代码里有判断这个结果的`if`，我们没有检查到。请把继续执行的条件写进SQL：用`AS n`给要判断的列起名，在后面加一句`SELECT 1 WHERE :n …;`，再检查一次。如果没有这样的条件，删掉这条查询。",
-            en: "the result of line {line} is never used, so the worker goes on whatever it is. If your code has an `if` on that result, that wasn't checked. Put the condition for going on into the SQL: name the column with `AS n`, add `SELECT 1 WHERE :n …;` after that query, and check again. If there's no such condition, leave the query out."),
+            zh: "第{line}行的结果没有用到，不管查到什么，客户端都会继续执行。如果你的代码里有判断这个结果的`if`，我们没有检查到。请把继续执行的条件写进SQL：用`AS n`给要判断的列起名，在后面加一句`SELECT 1 WHERE :n …;`，再检查一次。如果只是查有没有这一行，写`SELECT 1`；否则删掉这条查询。",
+            en: "the result of line {line} is never used, so the worker goes on whatever it is. If your code has an `if` on that result, that wasn't checked. Put the condition for going on into the SQL: name the column with `AS n`, add `SELECT 1 WHERE :n …;` after that query, and check again. If the query only tests for a row, write `SELECT 1`. Otherwise, leave it out."),
     }
 }

@@ -31,7 +31,6 @@ type ActionParser =
 /// The keywords that can follow a client, each with its parser.
 const ACTION_PARSERS: [(&str, ActionParser); 17] = [
     ("acquire", |cursor, names, word, client| {
-        names.lookalikes.note_acquire(client.0);
         Ok(Statement::Do(client, parse_lock_request(cursor, names, word, AskKind::Acquire)?))
     }),
     ("renew", |cursor, names, word, client| {

@@ -17,10 +17,9 @@ impl Database {
     }
 
     fn message(&self, text: &str) -> String {
-        match self.check(text) {
-            Err(NoReport::Mistake(mistake)) => mistake.message(Lang::En),
-            other => panic!("{text}\n{other:?}"),
-        }
+        let checked = self.check(text);
+        let Err(NoReport::Mistake(mistake)) = &checked else { unreachable!("{text}\n{checked:?}") };
+        mistake.message(Lang::En)
     }
 }
 

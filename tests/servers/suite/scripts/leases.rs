@@ -121,7 +121,7 @@ fn postgresql_lets_now_stand_still_in_a_transaction() {
         -- no lock
         -- worker A, B
         BEGIN;
-        SELECT id FROM offer;
+        SELECT 1 FROM offer;
         UPDATE offer SET late = statement_timestamp() > ends WHERE {clock} <= ends;
         COMMIT;
         -- never
