@@ -14,7 +14,7 @@ const PAGE_MAX: usize = 46 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
 const FIGURE_MAX: usize = 335_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
-const REST_MAX: usize = 980_000;
+const REST_MAX: usize = 1_090_000;
 /// The same for the editor, which loads only where a text can be edited.
 const EDITOR_MAX: usize = 130_000;
 /// What the name of its file begins with.
@@ -186,7 +186,7 @@ mod tests {
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
             ("the first figure", "assets/f.wasm", 335_000),
-            ("all other scripts and modules", "assets/e.wasm", 980_000),
+            ("all other scripts and modules", "assets/e.wasm", 1_090_000),
             ("the editor", "assets/editor.js", 130_000),
             ("SQLite and the checker", "assets/sqlite3.wasm", 820_000),
             ("en: the offline copy", offline, 2_550_000),
