@@ -133,6 +133,16 @@ for (const [path, finish] of Object.entries(TASKS)) {
   });
 }
 
+test("where first answers count, the frame doesn't lead to an unscored copy of itself", async ({ page, course }) => {
+  await page.goto("/en/embed/02-timeline/renewed-and-checked/");
+  await choose(page, "renewed-and-checked", "fresh");
+
+  const frame = await course.open(host("/en/embed/02-timeline/check/?attempts=first"), "here");
+  await choose(frame, "renewed-and-checked", "database");
+  await expectScores(page, [1 / 3]);
+  await expect(frame.locator(".fl-note-earlier")).toHaveCount(0);
+});
+
 test("an answer from the site can be seen in the frame, and the embed doesn't replace it", async ({ page, course }) => {
   const path = "/en/embed/02-timeline/asked-first/";
   await page.goto(path);

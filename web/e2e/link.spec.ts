@@ -111,6 +111,22 @@ test("a link, the address and an iframe give their reader the sender's verdict",
   await expect(answerOf(other)).toHaveText(verdict);
 });
 
+test("the sender's own reload keeps the assumptions, and a new visit has none", async ({ page }) => {
+  const lab = await Timeline.open(page, "en");
+  await lab.button("Try every order").click();
+  await page.getByText(/^Assumptions:/).click();
+  await page.getByRole("combobox", { name: "Extra faults:" }).selectOption({ index: 1 });
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "broken");
+
+  await page.reload();
+  await lab.button("Try every order").click();
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "broken");
+
+  await page.goto("/en/glossary/");
+  await (await Timeline.open(page, "en")).button("Try every order").click();
+  await expect(answerOf(page)).toHaveAttribute("data-answer", "safe");
+});
+
 test("a link can take away the fault that its case comes with", async ({ page }) => {
   await page.goto("/en/lab/#case=failover");
   await expect(answerOf(page)).toHaveAttribute("data-answer", "broken");

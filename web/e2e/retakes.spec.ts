@@ -41,6 +41,7 @@ test("a progress file doesn't complete an attempt with another one's answers", a
   const importFile = async (choice: string): Promise<void> => {
     const buffer = Buffer.from(JSON.stringify({ fencelab: 1, kept: released.finished }));
     await page.locator("input[type=file]").setInputFiles({ name: "x.json", mimeType: "application/json", buffer });
+    await expect(page.locator("[data-progress] [role=status]")).toContainText("another attempt at a self-test");
     await button(page, choice).click();
   };
   await replaceStored(page, released.finished);

@@ -1,6 +1,6 @@
 // Exports the reader's progress to a file, and imports it into another browser.
 
-import { all, due, keepAll, PREFIX, type Entry } from "../page/kept";
+import { all, answerKey, due, keepAll, PREFIX, type Entry } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
 import { wordsIn } from "./course";
 import { missingMarks } from "./earlier-quiz";
@@ -10,6 +10,7 @@ interface Words {
   out: string;
   into: string;
   ask: (differ: number, all: number) => string;
+  otherAttempt: string;
   replace: string;
   add: string;
   cancel: string;
@@ -28,6 +29,7 @@ const WORDS: Record<Lang, Words> = {
     out: "把进度导出成文件",
     into: "从文件导入进度",
     ask: (differ, all) => `文件里有${all}条记录，其中${differ}条和这个浏览器里的不一样。`,
+    otherAttempt: "文件里的自测是另一次作答，换过来会替换你在这里的整份自测。",
     replace: "换成文件里的",
     add: "保留我的，只补上缺的",
     cancel: "取消",
@@ -44,6 +46,7 @@ const WORDS: Record<Lang, Words> = {
     out: "Save progress as a file",
     into: "Read progress from a file",
     ask: (differ, all) => `The file has ${all} ${all === 1 ? "entry" : "entries"}, and ${differ} ${differ === 1 ? "differs" : "differ"} from what this browser has.`,
+    otherAttempt: " The file has another attempt at a self-test, which would replace all of yours.",
     replace: "Replace mine",
     add: "Keep mine, add what's missing",
     cancel: "Cancel",
@@ -105,7 +108,9 @@ export function offer(at: HTMLElement, tools: Tools): void {
         into.focus();
       });
     const choices = [choice(words.replace, [...missing, ...replacing]), choice(words.add, missing), choice(words.cancel, [])];
-    said.replaceChildren(words.ask(newCount(replacing, inFile), entries.length), ...choices.flatMap((it) => [" ", it]));
+    const replacesTest = replacing.some(([key]) => selfTests.some((test) => key.startsWith(answerKey(test, ""))));
+    const question = words.ask(newCount(replacing, inFile), entries.length) + (replacesTest ? words.otherAttempt : "");
+    said.replaceChildren(question, document.createElement("br"), ...choices.flatMap((it) => [it, " "]));
   };
   field.addEventListener("change", () => {
     const file = field.files?.[0];

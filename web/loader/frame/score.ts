@@ -46,7 +46,8 @@ function onAnswer(listener: (answer: Answer) => void): void {
 function keepAnswersApart(visit: Visit, lesson: string, questions: Questions, tools: Tools): EmbedAnswers | undefined {
   const answers = EmbedAnswers.install(visit.embedded, lesson, questions);
   answers?.followOtherTabs();
-  if (answers?.hidesAnswers) offerEarlierAnswers(tools);
+  // The earlier answers are on an unscored copy of the page, which would give the key away before a first answer.
+  if (answers?.hidesAnswers && questions.once.length === 0) offerEarlierAnswers(tools);
   return answers;
 }
 

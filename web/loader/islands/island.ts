@@ -1,7 +1,7 @@
 // Islands, the interactive parts of a page: each wakes up when it comes near the view.
 
 import { loadEditorFor } from "../editor/load";
-import type { Assumptions } from "../link/assumptions";
+import { type Assumptions, keepForReload, keptForReload } from "../link/assumptions";
 import type { State } from "../link/codec";
 import { button, failure, langOf, note, type Lang } from "../page/notes";
 import { styled } from "../page/styled";
@@ -117,7 +117,7 @@ export class Island extends HTMLElement {
   #turn = 0;
   // The text that the figure had when the lab was opened from it: so it comes back.
   left: string | undefined;
-  // What its link assumes for "Try every order". It's known once the island is awake.
+  // What its link assumes, or what its reader did before a reload, for "Try every order". It's known once the island is awake.
   assumptions: Assumptions | undefined;
   // How it gets the data of `data-src`. A quiz that an attempt has put together gets it from several files.
   fetchProps = fetchProps;
@@ -177,7 +177,8 @@ export class Island extends HTMLElement {
   }
 
   // What was typed in a lab that was opened with a text isn't stored: the figure has it after the way back.
-  noteChange({ text }: State): void {
+  noteChange({ text, assumptions }: State): void {
+    keepForReload(this.key, assumptions);
     if (this.#opened && !this.#isOfAddress) this.left = text;
   }
 
@@ -399,7 +400,8 @@ export class Island extends HTMLElement {
       const props = src === undefined ? undefined : (this.#props ?? this.fetchProps(src));
       const [mount, fetched, inFrame] = await Promise.all([this.#load(at), props, assumptionsInFrame(this)]);
       this.#props ??= fetched;
-      this.assumptions = this.#opened?.assumptions ?? inFrame;
+      const beforeReload = this.#opened ? undefined : keptForReload(this.key);
+      this.assumptions = this.#opened?.assumptions ?? beforeReload ?? inFrame;
       if (!this.isConnected || hasStopped()) return;
       // A figure can't show a program, and only now is there a module that can tell.
       if (at === "figure" && isProgram(this.text)) {
