@@ -1,10 +1,11 @@
 // Islands, the interactive parts of a page: each wakes up when it comes near the view.
 
 import { loadEditorFor } from "../editor/load";
-import { type Assumptions, keepForReload, keptForReload } from "../link/assumptions";
+import type { Assumptions } from "../link/assumptions";
 import type { State } from "../link/codec";
 import { button, failure, langOf, note, type Lang } from "../page/notes";
 import { styled } from "../page/styled";
+import { keepForReload, keptForReload } from "./reload-assumptions";
 import { focusOn, keepQuestion, scrollTo } from "../page/view";
 import { readSteps } from "./case-steps";
 import type { FigureState } from "./figure-edit";

@@ -23,17 +23,3 @@ function isAssumption(name: string, setting: unknown): boolean {
   if (name === "faultKinds") return Array.isArray(setting) && setting.every((kind) => FAULT_KINDS.includes(kind));
   return ["shortPauses", "clocksAgree", "inOrder"].includes(name) && typeof setting === "boolean";
 }
-
-// The entry in the browser's history keeps them, so a reload gives the same verdict, and no other visit inherits them.
-export function keepForReload(island: string, assumptions: Assumptions | undefined): void {
-  // Safari limits how often a page may replace its state.
-  if (JSON.stringify(assumptions) === JSON.stringify(keptForReload(island))) return;
-  history.replaceState({ ...history.state, [stateKey(island)]: assumptions }, "");
-}
-
-export function keptForReload(island: string): Assumptions | undefined {
-  const kept: unknown = history.state?.[stateKey(island)];
-  return areAssumptions(kept) ? kept : undefined;
-}
-
-const stateKey = (island: string): string => `assumptions of ${island}`;
