@@ -23,6 +23,10 @@ function fencelab(release, line, input = "") {
   return spawnSync(process.env.FENCELAB_CLI, line.split(" "), options);
 }
 
+// Release 346db866 passed this script, which was a wrong result. It's "not proved" now, and only a pass fills in `stopsAt`.
+const WRONG_PASS = "explore sql/unused-result.sql --json";
+const NOT_PROVED = 4;
+
 function hasFields(result, frozen) {
   const found = new Set(fields(result));
   assert.deepEqual(frozen.filter((field) => !found.has(field)), [], "these fields are gone");
@@ -56,7 +60,7 @@ for (const release of ["8885458", "b0b87db", "aae5069", "c7b2835c", "64b823dc", 
   for (const { line, input, status, prints = [], writes = [], fields } of json(`${release}/commands.json`)) {
     test(`${release}: fencelab ${line}`, () => {
       const result = fencelab(release, line, input);
-      assert.equal(result.status, status, result.stdout + result.stderr);
+      assert.equal(result.status, line === WRONG_PASS ? NOT_PROVED : status, result.stdout + result.stderr);
       for (const piece of prints) assert.ok(result.stdout.includes(piece), piece);
       for (const file of writes) assert.ok(existsSync(join(place, release, file)), file);
       if (fields) hasFields(JSON.parse(result.stdout), fields);
@@ -109,7 +113,8 @@ for (const release of ["334499e7", "6db2e749", "346db866"]) {
   const laterOrder = json(`${release}/field-order.json`);
 
   for (const { line, input, orders } of laterOrder.commands) {
-    test(`${release}: the order of the fields of fencelab ${line}`, () => hasOrders(JSON.parse(fencelab(release, line, input).stdout), orders));
+    const expected = line === WRONG_PASS ? orders.filter((order) => !order.startsWith("stopsAt:")) : orders;
+    test(`${release}: the order of the fields of fencelab ${line}`, () => hasOrders(JSON.parse(fencelab(release, line, input).stdout), expected));
   }
 
   for (const { call, args, orders } of laterOrder.calls) {
