@@ -12,20 +12,18 @@ use std::{
 };
 
 /// What the bundle is made from.
-const SOURCES: [&str; 14] = [
+const SOURCES: [&str; 12] = [
     "Cargo.lock",
     "Cargo.toml",
-    "sql",
+    "crates",
     "src",
-    "web/bindings",
-    "web/diagram",
-    "web/lesson",
     "web/loader",
     "web/modules",
+    "web/npm",
     "web/package-lock.json",
     "web/playground",
+    "web/service-worker",
     "web/styles",
-    "web/worker",
     "xtask",
 ];
 

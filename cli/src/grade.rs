@@ -6,7 +6,7 @@ use crate::{
     files,
 };
 use fencelab::{explore::Explorer, say, wording::Lang};
-use fencelab_grader::{Exercise, GradeKind, Options, SqlAssignment};
+use fencelab_homework::{Exercise, GradeKind, Options, SqlAssignment};
 use fencelab_lesson::{grader::Assignment, holds};
 use fencelab_site::{LevelExercise, Problem};
 use std::path::{Path, PathBuf};
@@ -51,7 +51,7 @@ pub fn all(arguments: &Arguments, lang: Lang) -> Answer {
 fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
     let output = arguments.output.as_deref().filter(|path| !files::is_standard_output(path));
     if let Some(path) = output {
-        fencelab_grader::check_output(path, lang)?;
+        fencelab_homework::check_output(path, lang)?;
     }
     let exercise =
         read_exercise(&arguments.exercise, &arguments.keep, &arguments.assumptions, lang)?;
@@ -64,7 +64,7 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
         gradebook: arguments.gradebook.as_deref(),
         gradebook_column: arguments.column.as_deref(),
     };
-    let report = fencelab_grader::grade(&exercise, &options, lang)?;
+    let report = fencelab_homework::grade(&exercise, &options, lang)?;
 
     let status = status(&report.kinds);
     let summary = report.summary;

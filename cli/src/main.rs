@@ -283,7 +283,7 @@ const UNMET: u8 = 1;
 const UNREADABLE: u8 = 2;
 
 /// Written by `cargo xtask notices`.
-const NOTICES: &str = include_str!("../../notices/command.txt");
+const NOTICES: &str = include_str!("../notices.txt");
 
 fn main() -> ExitCode {
     let arguments: Vec<_> =

@@ -12,17 +12,17 @@ const FIRST: &str = "01-first";
 type File = (&'static str, &'static str);
 
 const ZH: [File; 4] = [
-    ("lesson.toml", include_str!("../lesson/zh/lesson.toml")),
-    ("zh.md", include_str!("../lesson/zh/zh.md")),
-    ("late.tl", include_str!("../lesson/zh/late.tl")),
-    ("checked.tl", include_str!("../lesson/zh/checked.tl")),
+    ("lesson.toml", include_str!("../../web/site/template/zh/lesson.toml")),
+    ("zh.md", include_str!("../../web/site/template/zh/zh.md")),
+    ("late.tl", include_str!("../../web/site/template/zh/late.tl")),
+    ("checked.tl", include_str!("../../web/site/template/zh/checked.tl")),
 ];
 
 const EN: [File; 4] = [
-    ("lesson.toml", include_str!("../lesson/en/lesson.toml")),
-    ("en.md", include_str!("../lesson/en/en.md")),
-    ("late.tl", include_str!("../lesson/en/late.tl")),
-    ("checked.tl", include_str!("../lesson/en/checked.tl")),
+    ("lesson.toml", include_str!("../../web/site/template/en/lesson.toml")),
+    ("en.md", include_str!("../../web/site/template/en/en.md")),
+    ("late.tl", include_str!("../../web/site/template/en/late.tl")),
+    ("checked.tl", include_str!("../../web/site/template/en/checked.tl")),
 ];
 
 /// Makes the folder. Says what to do next.

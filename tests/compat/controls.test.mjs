@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { launchBrowser } from "../../web/bindings/tests/project.mjs";
-import { folder, load, read, target } from "../../web/bindings/tests/support.mjs";
+import { launchBrowser } from "../../web/npm/tests/project.mjs";
+import { folder, load, read, target } from "../../web/npm/tests/support.mjs";
 import { inDrawing, inElement, inFrame, inLesson, OWN_FIGURES } from "./controls.mjs";
 
 // The newest comes first: where two releases gave a figure different controls, the newer one's stay.

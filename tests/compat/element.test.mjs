@@ -4,9 +4,9 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { DARK_PAPER, hasPaper, LIGHT_PAPER, openTab, showsOutcome } from "../../web/bindings/tests/figure.mjs";
-import { launchBrowser, project } from "../../web/bindings/tests/project.mjs";
-import { root } from "../../web/bindings/tests/support.mjs";
+import { DARK_PAPER, hasPaper, LIGHT_PAPER, openTab, showsOutcome } from "../../web/npm/tests/figure.mjs";
+import { launchBrowser, project } from "../../web/npm/tests/project.mjs";
+import { root } from "../../web/npm/tests/support.mjs";
 
 const { place } = project();
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { read, target } from "../../web/bindings/tests/support.mjs";
+import { read, target } from "../../web/npm/tests/support.mjs";
 import { connections, figures } from "./figures.mjs";
 
 const frozen = (release) => Object.entries(JSON.parse(read(`tests/compat/${release}/figures.json`)));

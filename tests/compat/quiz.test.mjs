@@ -4,10 +4,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { hasStatus, openTab } from "../../web/bindings/tests/figure.mjs";
-import { launchBrowser, project } from "../../web/bindings/tests/project.mjs";
-import { renderersIn } from "../../web/bindings/tests/renderers.mjs";
-import { read } from "../../web/bindings/tests/support.mjs";
+import { hasStatus, openTab } from "../../web/npm/tests/figure.mjs";
+import { launchBrowser, project } from "../../web/npm/tests/project.mjs";
+import { renderersIn } from "../../web/npm/tests/renderers.mjs";
+import { read } from "../../web/npm/tests/support.mjs";
 
 const { place } = project();
 const { remark } = await renderersIn(place);

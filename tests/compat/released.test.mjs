@@ -4,8 +4,8 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { output, project, tool } from "../../web/bindings/tests/project.mjs";
-import { folder, load, root, target } from "../../web/bindings/tests/support.mjs";
+import { output, project, tool } from "../../web/npm/tests/project.mjs";
+import { folder, load, root, target } from "../../web/npm/tests/support.mjs";
 import { brokenOrders, fields } from "./fields.mjs";
 import { beliefs, questions } from "./questions.mjs";
 

@@ -4,10 +4,10 @@ import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "n
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { hasPaper, hasStatus, openTab, shortenPause, showsOutcome } from "../../web/bindings/tests/figure.mjs";
-import { BROWSER, imported, launchBrowser, output, project, tool } from "../../web/bindings/tests/project.mjs";
-import { renderersIn } from "../../web/bindings/tests/renderers.mjs";
-import { read, root } from "../../web/bindings/tests/support.mjs";
+import { hasPaper, hasStatus, openTab, shortenPause, showsOutcome } from "../../web/npm/tests/figure.mjs";
+import { BROWSER, imported, launchBrowser, output, project, tool } from "../../web/npm/tests/project.mjs";
+import { renderersIn } from "../../web/npm/tests/renderers.mjs";
+import { read, root } from "../../web/npm/tests/support.mjs";
 
 const { place } = project();
 for (const folder of ["javascript", "markdown", "pages"]) {

@@ -22,7 +22,7 @@ fn pages() -> Vec<PathBuf> {
         "CONTRIBUTING.md",
         "CHANGELOG.md",
         "recipes/README.md",
-        "web/bindings/package/README.md",
+        "web/npm/package/README.md",
     ];
     pages.extend(elsewhere.map(|name| root().join(name)));
     pages

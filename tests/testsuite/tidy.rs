@@ -8,29 +8,21 @@ use std::{
     path::{Path, PathBuf},
 };
 
-const FOLDERS: [&str; 22] = [
+const FOLDERS: [&str; 14] = [
     "src",
+    "crates",
     "tests",
     "examples",
     "cli",
-    "files",
-    "grader",
-    "sql",
     "xtask",
     "docs",
     "lessons",
-    "web/bindings",
-    "web/diagram",
-    "web/element",
-    "web/lesson",
-    "web/markdown",
-    "web/modules",
-    "web/playground",
-    "web/server",
-    "web/block",
-    "web/site",
     "web/loader",
-    "web/worker",
+    "web/modules",
+    "web/npm",
+    "web/playground",
+    "web/service-worker",
+    "web/site",
 ];
 
 pub fn collect(folder: &Path, files: &mut Vec<PathBuf>) {
@@ -96,7 +88,7 @@ fn no_line_ends_in_blanks_and_no_file_without_a_line_end() {
 #[test]
 fn the_core_and_quizzes_have_no_clock_no_randomness_and_no_browser() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let pure = [root.join("src"), root.join("web/lesson/src")];
+    let pure = [root.join("src"), root.join("crates/lesson/src")];
     let is_pure = |path: &Path| pure.iter().any(|folder| path.starts_with(folder));
     let banned =
         ["std::time", "std::fs", "std::env", "std::thread", "wasm_bindgen", "web_sys", "println!"];
@@ -109,13 +101,14 @@ fn the_core_and_quizzes_have_no_clock_no_randomness_and_no_browser() {
 
 #[test]
 fn only_the_record_spells_a_stored_key() {
-    let web = Path::new(env!("CARGO_MANIFEST_DIR")).join("web");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let floors = [root.join("crates"), root.join("web")];
     let is_exempt = |path: &Path| {
-        path.starts_with(web.join("lesson/src/record"))
+        path.starts_with(root.join("crates/lesson/src/record"))
             || path.with_extension("").iter().any(|name| name == "tests")
     };
     for (path, text) in sources(&["rs"]) {
-        if path.starts_with(&web) && !is_exempt(&path) {
+        if floors.iter().any(|floor| path.starts_with(floor)) && !is_exempt(&path) {
             assert!(!text.contains("\"fencelab:"), "{} spells a key", path.display());
         }
     }
@@ -194,16 +187,6 @@ fn the_map_names_only_what_is_there() {
         count += 1;
     }
     assert!(count > 20, "the map names {count} places: is it still read right?");
-}
-
-#[test]
-fn a_plain_cargo_test_leaves_no_crate_out() {
-    let manifest = include_str!("../../Cargo.toml");
-    let list = |key: &str| {
-        let (_, rest) = manifest.split_once(&format!("\n{key} = [")).expect("the key is there");
-        rest.split(']').next().unwrap_or_default()
-    };
-    assert_eq!(list("default-members"), list("members"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-// Checks that the preview images of shared links match their sources: one for the site, drawn from `web/card/card.svg`,
+// Checks that the preview images of shared links match their sources: one for the site, drawn from `web/site/link-preview/card.svg`,
 // and one for each question, with its title, its verdict and its picture. docs/contributing/testing.md says how to update them.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
@@ -25,7 +25,7 @@ const CARD = `
 `;
 
 test("the site's card shows what its source says", async ({ page }) => {
-  const file = (name: string): Buffer => readFileSync(new URL(`../card/${name}`, import.meta.url));
+  const file = (name: string): Buffer => readFileSync(new URL(`../site/link-preview/${name}`, import.meta.url));
   const pictures = [address("image/png", file("card.png")), address("image/svg+xml", file("card.svg"))];
   expect(await differs(page, pictures)).toBeLessThan(0.0001);
 });

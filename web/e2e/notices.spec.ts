@@ -5,7 +5,7 @@ import { test } from "./fixtures";
 import { download, ownSite } from "./scorm-package";
 
 const FILE = "fencelab-notices.txt";
-const NOTICES = readFileSync(new URL("../../notices/site.txt", import.meta.url), "utf8");
+const NOTICES = readFileSync(new URL("../site/notices.txt", import.meta.url), "utf8");
 const LABELS = { zh: "第三方软件的许可证", en: "Third-party licences" };
 
 for (const [lang, label] of Object.entries(LABELS)) {

@@ -1,4 +1,4 @@
-// Answering again takes nothing away. The rules are tested in web/lesson/src/record/ and web/loader/tests/merge.test.ts.
+// Answering again takes nothing away. The rules are tested in crates/lesson/src/record/ and web/loader/tests/merge.test.ts.
 import { expect, type Locator, type Page } from "@playwright/test";
 import released from "../../tests/compat/346db866/self-tests/site.json" with { type: "json" };
 import { choose } from "./compat/attempts";

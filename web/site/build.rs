@@ -6,8 +6,7 @@ const FOLDERS: [&str; 3] = ["lessons", "recipes", "tests/timelines"];
 const ENDINGS: [&str; 9] = ["toml", "md", "tl", "py", "java", "sql", "lua", "sh", "txt"];
 
 /// Where the manual's files are. The course has the recipes' readme.
-const MANUAL: [&str; 4] =
-    ["docs", "CHANGELOG.md", "CONTRIBUTING.md", "web/bindings/package/README.md"];
+const MANUAL: [&str; 4] = ["docs", "CHANGELOG.md", "CONTRIBUTING.md", "web/npm/package/README.md"];
 
 fn main() -> io::Result<()> {
     let mut list = String::new();

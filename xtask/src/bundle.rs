@@ -36,7 +36,7 @@ pub fn all(profile: Profile) -> Outcome {
         .args(wasm::OF_SITE.map(alias));
     let outputs = hashed(scripts, profile)?;
     // These have names that stay the same: other sites load the last one.
-    script("web/worker/sw.ts", "iife", &out.join("sw.js"))?;
+    script("web/service-worker/sw.ts", "iife", &out.join("sw.js"))?;
     script("web/loader/page/reload.ts", "esm", &out.join("reload.js"))?;
     script("web/loader/frame/embed.ts", "iife", &out.join("embed.js"))?;
     let figure = for_first_figure(&outputs)?;

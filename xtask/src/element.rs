@@ -16,8 +16,8 @@ pub struct Script {
     sources: &'static str,
 }
 
-pub const TIMELINE: Script = Script { name: wasm::ELEMENT, sources: "web/element" };
-pub const QUIZ: Script = Script { name: wasm::QUIZ, sources: "web/element/quiz" };
+pub const TIMELINE: Script = Script { name: wasm::ELEMENT, sources: "web/npm/element" };
+pub const QUIZ: Script = Script { name: wasm::QUIZ, sources: "web/npm/element/quiz" };
 
 /// Builds the parts of both scripts.
 pub fn build(profile: Profile) -> Outcome {
@@ -68,7 +68,7 @@ impl Script {
     }
 }
 
-/// Encodes bytes for `web/element/ascii.ts`. A byte below 80 takes one character, and a larger one gets a prefix.
+/// Encodes bytes for `web/npm/element/ascii.ts`. A byte below 80 takes one character, and a larger one gets a prefix.
 ///
 /// Base64 mixes neighbouring bytes, so it compresses a quarter worse.
 fn as_ascii(bytes: &[u8]) -> Vec<u8> {

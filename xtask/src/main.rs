@@ -62,7 +62,7 @@ Usage: cargo xtask COMMAND
                      the npm package, the crate. Then tries each way to install, outside the checkout
     try WAY          only tries one: zip, path, git, npm-tarball, npm-git or frameworks
     macos            on a Mac, adds the command for it
-  notices            writes the licences of all dependencies to notices/; run it when they change
+  notices            writes the licences of all dependencies to each notices.txt; run it when they change
   deny               checks licences, sources and known faults of all dependencies
   semver             checks that the core crate still has the API of the last release
   setup              installs the tools and the browser of `test --all`, and does nothing else

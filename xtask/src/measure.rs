@@ -132,7 +132,7 @@ fn downloads(assets: &Value, worker: &Value) -> Vec<Download> {
     all
 }
 
-/// The service worker, and those of its files that it stores in advance (`ahead` in web/worker/sw.ts).
+/// The service worker, and those of its files that it stores in advance (`ahead` in web/service-worker/sw.ts).
 fn offline_copy(paths: &[&str], lang: &str) -> Vec<String> {
     let is_stored = |path: &&str| match path.split_once('/') {
         _ if path.starts_with(SQL) => false,

@@ -1,4 +1,4 @@
-//! Generates the files in `notices/`: the licences of all that's in the site, the npm package and
+//! Generates each `notices.txt`: the licences of all that's in the site, the npm package and
 //! the command. They're committed, so building and installing only copy them.
 
 mod component;
@@ -18,9 +18,9 @@ use component::{Component, read};
 use std::{fs, path::Path};
 
 /// The notices of the npm package, relative to the root.
-pub const PACKAGE: &str = "notices/package.txt";
-const SITE: &str = "notices/site.txt";
-const COMMAND: &str = "notices/command.txt";
+pub const PACKAGE: &str = "web/npm/notices.txt";
+const SITE: &str = "web/site/notices.txt";
+const COMMAND: &str = "cli/notices.txt";
 
 /// Writes the files.
 pub fn write() -> Outcome {

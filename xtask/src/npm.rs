@@ -13,7 +13,7 @@ const INFLATE: &str = "inflate.js";
 /// The npm package that it imports.
 pub const DEPENDENCY: &str = "fflate";
 
-const MARKDOWN_IT: &str = "web/markdown/markdown-it.ts";
+const MARKDOWN_IT: &str = "web/npm/plugins/markdown-it.ts";
 
 const NOTICES: &str = "NOTICES.txt";
 
@@ -63,7 +63,7 @@ fn package_with(more: Vec<(&str, PathBuf)>, profile: Profile) -> Outcome<PathBuf
 
 /// Adds the hand-written files and the types to a folder that has a module and its JavaScript.
 fn complete(package: &Path) -> Outcome {
-    let mut written = sorted(&root().join("web/bindings/package"))?;
+    let mut written = sorted(&root().join("web/npm/package"))?;
     written.extend(["LICENSE-MIT", "LICENSE-APACHE"].map(|name| root().join(name)));
     for file in &written {
         if let Some(name) = file.file_name().filter(|name| *name != INFLATE) {
@@ -100,7 +100,7 @@ fn types(package: &Path) -> Outcome<String> {
 fn inline(package: &Path) -> Outcome {
     let files = ["fencelab_bg.wasm", "module.js"].map(|name| package.join(name));
     run(program("node").arg("xtask/inline.mjs").args(files))?;
-    let inflate = root().join("web/bindings/package").join(INFLATE);
+    let inflate = root().join("web/npm/package").join(INFLATE);
     esbuild(&inflate, &package.join(INFLATE), &["--format=esm"])?;
     let licence = root().join(Tools::Site.folder()).join("node_modules/fflate/LICENSE");
     about(&licence, std::fs::copy(&licence, package.join("LICENSE-fflate"))).map(drop)
@@ -153,7 +153,7 @@ fn add_markdown(package: &Path, drawing: &Path, profile: Profile) -> Outcome {
     let quiz = element::QUIZ.alias(profile);
     // Both import the modules from `markdown.js`.
     run(crate::bundle::esbuild(MARKDOWN_IT)
-        .args(["web/markdown/remark.ts", &module, &quiz])
+        .args(["web/npm/plugins/remark.ts", &module, &quiz])
         .args(["--format=esm", "--splitting", "--chunk-names=markdown"])
         .arg(format!("--outdir={}", package.display())))?;
     // `md.use(require(…))` needs the function itself.

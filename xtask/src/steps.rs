@@ -65,7 +65,7 @@ static STEPS: [Step; 19] = [
     step("clippy", ALL, "no warnings, natively and for browsers", rust::clippy),
     step("command", ALL, "the command compiles by itself", rust::command_alone),
     step("doc", ALL, "the core crate's rustdoc has no warnings", rust::doc),
-    step(NATIVE, BOTH, "`cargo test`: all Rust tests without a server or a browser", rust::native),
+    step(NATIVE, BOTH, "all Rust tests without a server or a browser", rust::native),
     step(REAL, ALL, "databases and lock services agree with the model", servers::test),
     step("lessons", BOTH, "everything in the lessons is executed", rust::lessons),
     step("wasm", ALL, "components and bindings in a headless browser", rust::wasm_tests),

@@ -24,7 +24,7 @@ const WAYS: [(&str, Try); 6] = [
     ("frameworks", |_| {
         npm::package()?;
         run(program("node")
-            .args(["--test", "web/bindings/tests/frameworks.slow.mjs"])
+            .args(["--test", "web/npm/tests/frameworks.slow.mjs"])
             .env(browser::VARIABLE, browser::path()?))
     }),
     ("path", |folder| {
@@ -115,7 +115,7 @@ fn command(program: &Path) -> Outcome {
 
 fn package(folder: &Path, source: &[&str]) -> Outcome {
     std::fs::write(folder.join("package.json"), "{}")?;
-    std::fs::copy(root().join("web/bindings/tests/installed.mjs"), folder.join("installed.mjs"))?;
+    std::fs::copy(root().join("web/npm/tests/installed.mjs"), folder.join("installed.mjs"))?;
     run(inside(folder, program("npm")).args(["install", "--no-audit", "--no-fund"]).args(source))?;
     run(inside(folder, program("node")).arg("installed.mjs"))
 }

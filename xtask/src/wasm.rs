@@ -52,11 +52,12 @@ pub const ELEMENT: &str = "element";
 pub const QUIZ: &str = "quiz";
 
 /// Cargo's arguments for those two.
-pub const ELEMENT_PACKAGES: [&str; 2] = ["--package=fencelab-element", "--package=fencelab-quiz"];
+pub const ELEMENT_PACKAGES: [&str; 2] =
+    ["--package=fencelab-module-element", "--package=fencelab-module-quiz"];
 
 /// Cargo's arguments for the site's modules.
 pub fn packages() -> [String; 3] {
-    OF_SITE.map(|name| format!("--package=fencelab-{name}"))
+    OF_SITE.map(|name| format!("--package=fencelab-module-{name}"))
 }
 
 /// Cargo's arguments for the tests that run in a browser. Their crates' other tests run natively.
@@ -86,7 +87,7 @@ pub fn compile_for_site(profile: Profile) -> Outcome {
     command.args(packages());
     // The start page of `serve` shows the element.
     if profile == Profile::Dev {
-        command.arg("--package=fencelab-element");
+        command.arg("--package=fencelab-module-element");
     }
     run(&mut command)
 }
@@ -117,7 +118,7 @@ pub fn finish(name: &str, profile: Profile) -> Outcome {
     let raw = target()
         .join(WASM)
         .join(cargo_folder)
-        .join(format!("fencelab_{}.wasm", name.replace('-', "_")));
+        .join(format!("fencelab_module_{}.wasm", name.replace('-', "_")));
     let module = Module { folder: profile.folder().join(name), name };
     let stamp = Stamp::new(&format!("{name}-{cargo_folder}"), &[&raw])?;
     if stamp.is_fresh(&[&module.wasm()]) {
@@ -241,7 +242,7 @@ mod tests {
     #[test]
     fn no_browser_test_is_left_out() {
         let mut found = Vec::new();
-        for folder in ["web/playground/tests", "web/bindings/tests"] {
+        for folder in ["web/playground/tests", "web/npm/tests"] {
             for file in sorted(&root().join(folder)).expect("it's there") {
                 let text = fs::read_to_string(&file).unwrap_or_default();
                 if text.contains("#[wasm_bindgen_test") {

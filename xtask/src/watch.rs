@@ -16,21 +16,8 @@ use std::{
 };
 
 /// The files and folders that are compiled into the site's modules, or into the program that makes pages.
-const COMPILED: [&str; 12] = [
-    "Cargo.toml",
-    "sql",
-    "src",
-    "web/bindings",
-    "web/diagram",
-    "web/lesson",
-    "web/modules",
-    "web/playground",
-    "web/site",
-    // Exported pictures have these styles compiled in.
-    "web/styles/dark.css",
-    "web/styles/diagram.css",
-    "web/styles/light.css",
-];
+const COMPILED: [&str; 7] =
+    ["Cargo.toml", "crates", "src", "web/modules", "web/npm/src", "web/playground", "web/site"];
 
 /// What a change makes necessary. Each kind includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -42,8 +29,12 @@ enum Work {
 
 /// The sources of the site, except for lessons: the server watches those itself.
 fn sources() -> impl Iterator<Item = (&'static str, Work)> {
-    let bundled =
-        [("web/styles", Work::Style), ("web/loader", Work::Scripts), ("web/worker", Work::Scripts)];
+    let bundled = [
+        ("crates/diagram/styles", Work::Style),
+        ("web/styles", Work::Style),
+        ("web/loader", Work::Scripts),
+        ("web/service-worker", Work::Scripts),
+    ];
     bundled.into_iter().chain(COMPILED.map(|path| (path, Work::Compile)))
 }
 
@@ -166,7 +157,7 @@ mod tests {
     fn a_change_needs_only_its_own_work() {
         let work = |file: &str| work_for(Path::new("/a"), &Path::new("/a").join(file));
         assert_eq!(work("web/styles/site.css"), [Work::Style]);
-        assert_eq!(work("web/styles/diagram.css"), [Work::Style, Work::Compile]);
+        assert_eq!(work("crates/diagram/styles/diagram.css"), [Work::Style, Work::Compile]);
         assert_eq!(work("web/loader/main.ts"), [Work::Scripts]);
         assert_eq!(work("src/lib.rs"), [Work::Compile]);
         assert_eq!(work("lessons/02-timeline/en.md"), []);

@@ -10,12 +10,12 @@ use fencelab::{
     timeline::Severity,
     wording::Lang,
 };
-use fencelab_block::{
+use fencelab_diagram::controls::element_setup;
+use fencelab_lesson::question::Kind;
+use fencelab_quiz::{
     Mistake, MistakeKind, QuizBlock,
     page::{CodeBlock, QUIZ, TIMELINE, Word, code_blocks, stray_fences},
 };
-use fencelab_diagram::controls::element_setup;
-use fencelab_lesson::question::Kind;
 use std::path::Path;
 
 /// Whether a file is such a page. A timeline or a script may have been saved under that ending, too.
@@ -93,7 +93,7 @@ impl Page<'_> {
             let typed = format!("{}={}", word.name, word.value.as_deref().unwrap_or_default());
             self.warn(block.line, &say!(self.lang, zh: "不认识`{typed}`，它不起作用", en: "`{typed}` is unknown, and is ignored"));
         }
-        match fencelab_block::read(&block.text) {
+        match fencelab_quiz::read(&block.text) {
             Ok(quiz) => {
                 for warning in &quiz.warnings {
                     self.warn(block.line + warning.line, warning.message.in_lang(self.lang));
@@ -138,7 +138,7 @@ impl Page<'_> {
     }
 }
 
-/// Whether the plugins would ignore this attribute of a quiz (`web/markdown/quiz.ts`).
+/// Whether the plugins would ignore this attribute of a quiz (`web/npm/plugins/quiz.ts`).
 fn is_misspelt(Word { name, value }: &Word) -> bool {
     let Some(value) = value.as_deref().map(str::to_lowercase) else { return false };
     match name.as_str() {

@@ -237,7 +237,7 @@ fn explain_shows_a_mistake_and_its_cure() {
 fn notices_are_those_of_the_commands_dependencies() {
     let (code, out, _) = fencelab(&["notices"], "");
     assert_eq!(code, Some(0));
-    assert!(out == include_str!("../../../notices/command.txt"), "it prints another text");
+    assert!(out == include_str!("../../notices.txt"), "it prints another text");
 }
 
 #[test]

@@ -54,14 +54,14 @@ const LAYERS: [Folder; 16] = [
         ..Folder::DEFAULT
     },
     Folder {
-        path: "grader/src",
+        path: "cli/homework/src",
         layers: &["words", "listing", "read", "assign", "extract", "judge", "report"],
         cycles: Cycles::NoneBetweenFiles,
         may_use_parent: false,
         ..Folder::DEFAULT
     },
     Folder {
-        path: "sql/src",
+        path: "crates/sql/src",
         layers: &["script", "rule", "explain", "embedded | server"],
         cycles: Cycles::NoneBetweenParts,
         includes_submodules: false,
@@ -70,7 +70,7 @@ const LAYERS: [Folder; 16] = [
         ..Folder::DEFAULT
     },
     Folder {
-        path: "web/lesson/src",
+        path: "crates/lesson/src",
         layers: &[
             // The macros, and the type that one of them makes.
             "bilingual | texts | Words",
@@ -85,20 +85,20 @@ const LAYERS: [Folder; 16] = [
         ..Folder::DEFAULT
     },
     Folder {
-        path: "web/lesson/src/question",
+        path: "crates/lesson/src/question",
         cycles: Cycles::NoneBetweenFiles,
         imports_min: 50,
         ..Folder::DEFAULT
     },
     Folder {
-        path: "web/lesson/src/grader",
+        path: "crates/lesson/src/grader",
         cycles: Cycles::NoneBetweenFiles,
         may_use_parent: false,
         imports_min: 20,
         ..Folder::DEFAULT
     },
     Folder {
-        path: "web/block/src",
+        path: "crates/quiz/src",
         layers: &[
             "limits | mistake | beliefs",
             "markdown",
@@ -138,7 +138,7 @@ const LAYERS: [Folder; 16] = [
         ..Folder::DEFAULT
     },
     Folder {
-        path: "web/diagram/src",
+        path: "crates/diagram/src",
         layers: &["words", "story", "controls", "layout", "paint", "svg"],
         imports_min: 300,
         ..Folder::DEFAULT
@@ -431,14 +431,14 @@ fn one_wrong_import_in_any_folder_is_found() {
         ("src", "edit/insert", "timeline/Edit"),
         ("src/timeline", "timeline/words/spelling", "timeline/words/lexer/lex"),
         ("src/timeline", "timeline/words/lexer", "timeline/words/Span"),
-        ("grader/src", "read", "report"),
-        ("grader/src", "read/new", "read/Item"),
-        ("sql/src", "server", "embedded"),
-        ("web/lesson/src/grader", "grader/new", "grader/Item"),
-        ("web/lesson/src", "question/claim", "record/key"),
+        ("cli/homework/src", "read", "report"),
+        ("cli/homework/src", "read/new", "read/Item"),
+        ("crates/sql/src", "server", "embedded"),
+        ("crates/lesson/src/grader", "grader/new", "grader/Item"),
+        ("crates/lesson/src", "question/claim", "record/key"),
         ("web/playground/src/islands/quiz/kinds", "islands/quiz/kinds/claim", "ui/storage"),
         ("web/site/src", "content", "render"),
-        ("web/diagram/src", "story", "layout"),
+        ("crates/diagram/src", "story", "layout"),
         ("web/playground/src/islands/level", "islands/level/state", "islands/level/words"),
         ("web/loader", "page/new", "lab/new.ts"),
     ] {

@@ -1,5 +1,5 @@
 // A round of practice, with other numbers than in the round before. The quiz chooses the questions
-// (web/lesson/src/review/next.rs).
+// (crates/lesson/src/review/next.rs).
 
 import type { Island } from "../islands/island";
 

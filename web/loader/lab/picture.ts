@@ -1,4 +1,4 @@
-// Exports the picture of an island as a file. `fencelab draw` uses the same code (web/diagram/src/svg/).
+// Exports the picture of an island as a file. `fencelab draw` uses the same code (crates/diagram/src/svg/).
 
 import type { Lab } from "../islands/lab-module";
 

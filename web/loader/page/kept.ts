@@ -1,5 +1,5 @@
 // Stores the reader's versions, answers and cards in the browser, all under one prefix.
-// web/lesson/src/record/ writes most of them. Both are tested against tests/cases/stored.json.
+// crates/lesson/src/record/ writes most of them. Both are tested against tests/cases/stored.json.
 
 export const PREFIX = "fencelab:1:";
 // Below that, what comes before a level's id.
@@ -83,7 +83,7 @@ export function cards(): Map<string, Card> {
 }
 
 // When each card is due. No card waits longer than `daysMax`: one that does was answered while the
-// clock was wrong, and is due now (the same rule as `Ladder::is_due` in web/lesson/src/review/ladder.rs).
+// clock was wrong, and is due now (the same rule as `Ladder::is_due` in crates/lesson/src/review/ladder.rs).
 export function due(daysMax: number): Date[] {
   const latest = Date.now() + daysMax * DAY_MS;
   return [...cards().values()].map(({ due }) => new Date(due > latest ? 0 : due));

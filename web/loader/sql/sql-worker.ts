@@ -16,7 +16,7 @@ export interface Question {
   lang: Lang;
 }
 
-// The JSON of `fencelab explore --json`, as far as scripts look into it. sql/json declares all of it.
+// The JSON of `fencelab explore --json`, as far as scripts look into it. crates/sql/json declares all of it.
 // `runnable` is the answer, with plain signs in place of a Chinese keyboard's.
 export type Checked = { answer: string; runnable?: string } | { diagnostics: unknown[] };
 export type Reply = Checked | { error: string };

@@ -1,4 +1,4 @@
-// SQLite's own build for browsers, as the checker needs it. sql/src/embedded/sqlite.rs does the same for the command.
+// SQLite's own build for browsers, as the checker needs it. crates/sql/src/embedded/sqlite.rs does the same for the command.
 
 import init, { type Database, type Sqlite3Static } from "@sqlite.org/sqlite-wasm";
 import address from "@sqlite.org/sqlite-wasm/sqlite3.wasm";

@@ -1,8 +1,8 @@
 // What <fencelab-quiz> shows and scores after its `state` is restored, however the quiz has changed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { QuizAttempt } from "../../element/quiz/attempt";
-import type { Question } from "../../element/quiz/reading";
+import { QuizAttempt } from "../../npm/element/quiz/attempt";
+import type { Question } from "../../npm/element/quiz/reading";
 
 // Each text is a stem and its options, as in "Who?: lock *nobody". Ids go by the order.
 function quiz(...texts: string[]): Question[] {

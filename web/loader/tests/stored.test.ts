@@ -1,4 +1,4 @@
-// The scripts read what the islands store. web/lesson/src/record/tests.rs checks the islands against the same strings.
+// The scripts read what the islands store. crates/lesson/src/record/tests.rs checks the islands against the same strings.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fixture from "../../../tests/cases/stored.json";

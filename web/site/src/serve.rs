@@ -27,7 +27,7 @@ pub fn until_input_ends(
         lessons.with_file_name("docs"),
         lessons.with_file_name("CHANGELOG.md"),
         lessons.with_file_name("CONTRIBUTING.md"),
-        lessons.with_file_name("web").join("bindings/package/README.md"),
+        lessons.with_file_name("web").join("npm/package/README.md"),
         assets.clone(),
     ];
     let input = thread::spawn(|| io::copy(&mut io::stdin(), &mut io::sink()));

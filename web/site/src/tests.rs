@@ -66,7 +66,7 @@ fn plan(author: Author) -> Plan {
 /// A scratch folder with the first lesson of `fencelab new`.
 fn starter(name: &str, lang: &str) -> PathBuf {
     let folder = scratch(name);
-    let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../cli/lesson").join(lang);
+    let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("template").join(lang);
     copy(&from, &folder.join("lessons/01-first"));
     folder
 }

@@ -1,4 +1,4 @@
-//! Code that reaches us without its licence file. `notices/upstream/` has unchanged copies of those.
+//! Code that reaches us without its licence file. `xtask/licences/` has unchanged copies of those.
 
 use super::component::{Component, read};
 use crate::run::{Failure, Outcome, root};
@@ -53,7 +53,7 @@ pub fn of_crate(name: &str) -> Outcome<String> {
         "block2" | "objc2" | "objc2-encode" => copy("objc2.txt"),
         _ => Err(Failure(format!(
             "the crate `{name}` has no licence file: copy the one in its repository to \
-             notices/upstream/, and name it in {}",
+             xtask/licences/, and name it in {}",
             file!()
         ))),
     }
@@ -70,5 +70,5 @@ fn component(project: &Project) -> Outcome<Component> {
 }
 
 fn copy(file: &str) -> Outcome<String> {
-    read(&root().join("notices/upstream").join(file))
+    read(&root().join("xtask/licences").join(file))
 }

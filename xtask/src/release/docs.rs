@@ -115,7 +115,7 @@ mod tests {
             }
         }
         assert!(links > 50, "{links} links: are they still found?");
-        let licences = ["LICENSE-MIT", "LICENSE-APACHE", "notices/command.txt"];
+        let licences = ["LICENSE-MIT", "LICENSE-APACHE", "cli/notices.txt"];
         for name in ["README.md", "docs/authoring.md"].into_iter().chain(licences) {
             assert!(out.join(name).is_file(), "{name} is missing");
         }

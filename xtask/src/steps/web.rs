@@ -69,8 +69,8 @@ pub fn types() -> Outcome {
     let tsc =
         |project: &str| run(npm_program(Tools::Tests, "tsc").args(["--noEmit", "-p", project]));
     tsc("web/tsconfig.json")?;
-    tsc("web/worker/tsconfig.json")?;
-    tsc("web/bindings/tests/tsconfig.json")
+    tsc("web/service-worker/tsconfig.json")?;
+    tsc("web/npm/tests/tsconfig.json")
 }
 
 pub fn package() -> Outcome {
@@ -81,7 +81,7 @@ pub fn package() -> Outcome {
 pub fn node() -> Outcome {
     build_package()?;
     npm::check_notices()?;
-    run(node_tests(Profile::Release)?.arg("web/bindings/tests/size.optimised.mjs"))
+    run(node_tests(Profile::Release)?.arg("web/npm/tests/size.optimised.mjs"))
 }
 
 /// Node's test runner. By itself it would leave one core idle, which is half of a small machine.
@@ -96,7 +96,7 @@ fn node_runner() -> Outcome<Command> {
 fn node_tests(profile: Profile) -> Outcome<Command> {
     // Pictures of the package are compared with those of the command.
     let command = test_program("fencelab")?;
-    let mut tests = sorted(&root().join("web/bindings/tests"))?;
+    let mut tests = sorted(&root().join("web/npm/tests"))?;
     tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     tests.extend(loader_tests()?);
     let mut node = node_runner()?;

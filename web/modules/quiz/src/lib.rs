@@ -14,7 +14,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
-/// Reads a block, and runs its proofs. `web/element/quiz/reading.ts` has the type of the result.
+/// Reads a block, and runs its proofs. `web/npm/element/quiz/reading.ts` has the type of the result.
 #[wasm_bindgen]
 pub fn read_quiz(text: &str, is_chinese: bool) -> Result<JsValue, JsError> {
     let lang = if is_chinese { Lang::Zh } else { Lang::En };

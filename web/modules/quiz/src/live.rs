@@ -1,7 +1,6 @@
 //! The course's quiz on somebody else's page.
 
 use fencelab::wording::Lang;
-use fencelab_block::course_beliefs;
 use fencelab_diagram::{controls::Setup, layout::FigureAxis};
 use fencelab_lesson::{
     question::{Answer, Question},
@@ -11,6 +10,7 @@ use fencelab_playground::{
     FigureIsland, FigureProps,
     quiz::{Graded, Host, QuestionList, QuizContext, Timeline, announce_from, first_open},
 };
+use fencelab_quiz::course_beliefs;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use yew::prelude::*;

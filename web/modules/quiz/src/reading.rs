@@ -2,8 +2,8 @@
 
 use crate::printed::PrintedQuestion;
 use fencelab::wording::Lang;
-use fencelab_block::Mistake;
 use fencelab_lesson::question::Question;
+use fencelab_quiz::Mistake;
 use serde::Serialize;
 
 /// A block with mistakes has no questions.
@@ -23,7 +23,7 @@ struct Remark {
 
 impl Reading {
     pub fn of(text: &str, lang: Lang) -> Self {
-        let block = match fencelab_block::read(text) {
+        let block = match fencelab_quiz::read(text) {
             Ok(block) => block,
             Err(mistakes) => return Self { mistakes: remarks(&mistakes, lang), ..Self::default() },
         };

@@ -1,4 +1,4 @@
-//! What the explorer's worker answers: the fields of `Explored` in web/bindings/types/explore.d.ts that the page shows.
+//! What the explorer's worker answers: the fields of `Explored` in web/npm/types/explore.d.ts that the page shows.
 
 use fencelab::wording::Lang;
 use serde::Deserialize;

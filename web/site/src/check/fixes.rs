@@ -21,14 +21,14 @@ use crate::{
     problem::Problem,
 };
 use fencelab::Run;
-use fencelab_block::proof::{
-    promise::{self, Promise},
-    turns::{self, Cost, ProgramWorkers, Workers},
-};
 use fencelab_diagram::controls::{Setup, sweep};
 use fencelab_lesson::{
     Words, bilingual,
     question::{Claim, Fix, FixEvidence, Kind, Proof},
+};
+use fencelab_quiz::proof::{
+    promise::{self, Promise},
+    turns::{self, Cost, ProgramWorkers, Workers},
 };
 use fencelab_sql::{Exercise, ScheduleEnd};
 use std::path::PathBuf;

@@ -2,8 +2,8 @@
 
 use crate::{check::report::Report, content::connections::unreadable, problem::Problem};
 use fencelab::explore::Answer;
-use fencelab_block::proof::{Remark, Spot, Trial};
 use fencelab_lesson::{Words, bilingual, question::Proof};
+use fencelab_quiz::proof::{Remark, Spot, Trial};
 use fencelab_sql::{Exercise, Hint, Settings, Sqlite, wording};
 use std::path::Path;
 

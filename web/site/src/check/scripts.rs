@@ -1,6 +1,6 @@
 //! What the check of a fix needs to know about an SQL script: its promise, and what its workers do in turns.
 
-use fencelab_block::proof::turns::{Turns, Workers};
+use fencelab_quiz::proof::turns::{Turns, Workers};
 use fencelab_sql::{Exercise, Sqlite, Statement, Table, Values};
 use std::collections::BTreeMap;
 

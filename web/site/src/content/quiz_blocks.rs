@@ -10,11 +10,11 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_block::{Mistake, PlacedQuestion, QuizBlock, read_for_lesson};
 use fencelab_lesson::{
     Passage, Words, bilingual,
     question::{Claim, Kind, Question, Quiz},
 };
+use fencelab_quiz::{Mistake, PlacedQuestion, QuizBlock, read_for_lesson};
 use std::collections::BTreeMap;
 
 /// The quizzes of a lesson's blocks.
@@ -98,7 +98,7 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes, Problem> {
 
 /// The quiz of a block that is in no lesson.
 pub fn alone(id: &str, text: &str) -> Result<Quiz, Mistake> {
-    let block = fencelab_block::read(text).map_err(|mut mistakes| mistakes.remove(0))?;
+    let block = fencelab_quiz::read(text).map_err(|mut mistakes| mistakes.remove(0))?;
     let mut items = Vec::new();
     for PlacedQuestion { mut question, language, .. } in block.questions {
         complete(&mut question, &language);

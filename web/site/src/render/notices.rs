@@ -7,7 +7,7 @@ use maud::{Markup, html};
 pub const FILE: &str = "fencelab-notices.txt";
 
 /// Most hosts name no encoding for text files, so it starts with a byte order mark.
-pub const TEXT: &str = concat!("\u{feff}", include_str!("../../../../notices/site.txt"));
+pub const TEXT: &str = concat!("\u{feff}", include_str!("../../notices.txt"));
 
 pub fn label(lang: Lang) -> &'static str {
     pick!(lang, zh: "第三方软件的许可证", en: "Third-party licences")

@@ -6,8 +6,8 @@ use fencelab_lesson::bilingual;
 use html_escape::encode_double_quoted_attribute as escape;
 use std::fmt::Write;
 
-/// The preview picture for links to the site, drawn from `web/card/card.svg`.
-pub const CARD: &[u8] = include_bytes!("../../../card/card.png");
+/// The preview picture for links to the site, drawn from `web/site/link-preview/card.svg`.
+pub const CARD: &[u8] = include_bytes!("../../link-preview/card.png");
 
 /// Where the site will be hosted: a folder, and the host if it is known.
 #[derive(Clone)]

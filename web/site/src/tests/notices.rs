@@ -5,7 +5,7 @@ use std::io::{Cursor, read_to_string};
 use zip::ZipArchive;
 
 const FILE: &str = "fencelab-notices.txt";
-const NOTICES: &str = include_str!("../../../../notices/site.txt");
+const NOTICES: &str = include_str!("../../notices.txt");
 
 #[test]
 fn a_site_and_its_packages_have_the_notices_and_link_to_them() {

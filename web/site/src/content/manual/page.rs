@@ -9,8 +9,8 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_block::page::{QUIZ, TIMELINE, code_blocks};
 use fencelab_lesson::bilingual;
+use fencelab_quiz::page::{QUIZ, TIMELINE, code_blocks};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag};
 use std::collections::BTreeMap;
 

@@ -2,8 +2,8 @@
 
 use super::{Block, Directive, Placed, Prose, outermost, plain};
 use crate::problem::Problem;
-use fencelab_block::page::{Fence, QUIZ, Word};
 use fencelab_lesson::bilingual;
+use fencelab_quiz::page::{Fence, QUIZ, Word};
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 /// A block that hasn't been read yet.

@@ -9,7 +9,6 @@ use crate::{
     problem::Problem,
 };
 use fencelab::wording::Lang;
-use fencelab_block::proof::{Trial, picture_of_claim};
 use fencelab_lesson::{
     Words, bilingual,
     question::{
@@ -17,6 +16,7 @@ use fencelab_lesson::{
         Proof, Question, Step, plan,
     },
 };
+use fencelab_quiz::proof::{Trial, picture_of_claim};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 

@@ -5,12 +5,12 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{program::Document, wording::Lang};
-use fencelab_block::proof::picture_of_fix;
 use fencelab_lesson::{
     Words,
     level::whole_diff,
     question::{Claim, Fix, FixEvidence, Proof},
 };
+use fencelab_quiz::proof::picture_of_fix;
 use serde::Deserialize;
 use std::path::Path;
 

@@ -1,0 +1,78 @@
+//! A figure's picture and words as plain data, for the Markdown plugins, which show them until the figure starts.
+
+use super::markup;
+use crate::{
+    controls::{Figure, Setup},
+    layout::FigureAxis,
+    paint::{
+        Grip,
+        scene::{self, Scene},
+    },
+    story::Reveal,
+};
+use fencelab::{printable::visible, wording::Lang};
+use fencelab_lesson::phrases;
+use std::rc::Rc;
+
+/// Everything that decides how high a figure is.
+pub struct Poster {
+    /// The heading, from the text's `title` line.
+    pub title: Option<String>,
+    /// The line above the outcome: what to do, and what to find out.
+    pub task: String,
+    /// The part of `task` that the author wrote. Ours asks the reader to drag, which needs scripts.
+    pub authors_task: Option<String>,
+    /// The sentence with the outcome, in phrases. A Chinese one wraps only between them.
+    pub outcome: Vec<String>,
+    /// The same for each outcome that dragging passes through.
+    pub other_outcomes: Vec<Vec<String>>,
+    /// An `svg` element, with the classes of `crates/diagram/styles/diagram.css`.
+    pub svg: String,
+    /// The labels of the buttons below the picture.
+    pub rules: Vec<String>,
+}
+
+impl Poster {
+    /// The poster of a valid timeline, with a picture that is `width` pixels wide.
+    #[must_use]
+    pub fn new(text: &str, setup: Setup, lang: Lang, width: u32) -> Self {
+        let setup = Rc::new(setup);
+        let figure = Figure::new(text, Rc::clone(&setup));
+        let mut other_outcomes = Vec::new();
+        for band in figure.slider.bands(&figure.story, figure.end) {
+            other_outcomes.push(split(&band.sentence(&figure.story, lang)));
+        }
+        let (task, said) = (figure.task(lang), figure.story.parsed.figure());
+        let is_from_attributes = !setup.say.is_empty() || !setup.ask.is_empty();
+        let asked = said.ask.as_deref().map(visible);
+        let (_, buttons) = figure.buttons(lang);
+        Self {
+            title: said.title.as_deref().map(visible),
+            authors_task: if is_from_attributes { Some(task.clone()) } else { asked },
+            task,
+            outcome: split(&figure.sentence(lang)),
+            other_outcomes,
+            svg: svg(&figure, lang, width),
+            rules: buttons.into_iter().map(|(_, label)| label).collect(),
+        }
+    }
+}
+
+fn split(sentence: &str) -> Vec<String> {
+    phrases(sentence).iter().map(ToString::to_string).collect()
+}
+
+fn svg(figure: &Figure, lang: Lang, width: u32) -> String {
+    let scene = Scene {
+        story: &figure.story,
+        slider: &figure.slider,
+        layout: &FigureAxis::of(figure).layout(&figure.story, f64::from(width)),
+        lang,
+        grip: Grip::of(figure, lang, true),
+        reveal: Reveal::All,
+        spotlight: None,
+        outdated_from: None,
+        step_numbers: &[],
+    };
+    markup(&scene::view(&scene))
+}

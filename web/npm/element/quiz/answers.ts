@@ -1,0 +1,60 @@
+// Finds the question and the option of a stored answer by their words. Ids can't do that: `q1` and `a` go by the order,
+// and an author may give an old id to a new question.
+
+import { checksum } from "../../../loader/frame/checksum";
+import type { Choice, Question } from "./reading";
+
+// The mark of the option that was checked. `null` is "I don't know".
+export type Try = string | null;
+
+export interface Answer {
+  // The question's id, which only decides between questions that read the same.
+  id: string;
+  // The mark of the question's text.
+  words: string;
+  // The marks of all its options.
+  options: string[];
+  // The oldest first.
+  tries: Try[];
+}
+
+// Pages have stored these marks, so what goes into them never changes.
+const markOf = (...texts: string[]): string => checksum(JSON.stringify(texts));
+
+const questionMark = ({ stem, claim }: Question): string => markOf(stem, claim?.code ?? "", claim?.says ?? "");
+
+// A claim's option has its yes or no apart from its text.
+export const optionMark = ({ agrees, text }: Choice): string => markOf(String(agrees ?? ""), text);
+
+export function newAnswer(question: Question, tries: Try[]): Answer {
+  return { id: question.id, words: questionMark(question), options: question.choices.map(optionMark), tries };
+}
+
+export function optionOf(question: Question, given: Try | undefined): Choice | undefined {
+  return question.choices.find((choice) => optionMark(choice) === given);
+}
+
+// Several questions may have the same text, such as "Which is true?". An answer then belongs to the one that has
+// most of its options.
+export function answersTo(questions: Question[], answers: Answer[]): Map<Question, Answer> {
+  const pairs = questions.flatMap((question) => {
+    const { words, options } = newAnswer(question, []);
+    const alike = answers.filter((answer) => answer.words === words);
+    return alike.map((answer) => {
+      const shared = answer.options.filter((option) => options.includes(option)).length;
+      return { question, answer, shared, hasSameId: Number(answer.id === question.id) };
+    });
+  });
+  pairs.sort((one, other) => other.shared - one.shared || other.hasSameId - one.hasSameId);
+
+  const found = new Map<Question, Answer>();
+  const used = new Set<Answer>();
+  for (const { question, answer, shared } of pairs) {
+    // One option in common, such as "None of these", doesn't make two long lists the same question.
+    const isSame = 2 * shared >= Math.min(answer.options.length, question.choices.length);
+    if (!isSame || found.has(question) || used.has(answer)) continue;
+    found.set(question, answer);
+    used.add(answer);
+  }
+  return found;
+}

@@ -1,0 +1,223 @@
+// The element. It only reads its own content, and draws in a shadow root, so that frameworks can own the rest.
+
+import type { FencelabChange, FencelabFailure, FencelabTimeline } from "fencelab/element";
+import type { Island } from "fencelab-element/element.js";
+import css from "fencelab-element/style.txt";
+import { warnOfAttribute } from "../../loader/frame/options";
+import { isEager, setStatus } from "../../loader/frame/status";
+import { themeOf } from "../../loader/frame/theme";
+import { make } from "./dom";
+import { isChineseTag, OPTIONS } from "./attributes";
+import { hasParagraphs, hasPoster, isElement, textOf, unindented } from "./content";
+import { fitLabels } from "./font";
+import { failedToLoad, type Mistake, mistakeNote, stopped, swallowedText } from "./mistakes";
+import { loadModule, type Module } from "./module";
+import { whenNear } from "./near";
+import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "./shadow";
+import { ShadowStyle } from "./style";
+
+const STYLE = new ShadowStyle(css, "fl-card");
+
+// In pixels. The figure measures its place right after it has been drawn.
+const FIRST_WIDTH = 720;
+
+export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
+  static observedAttributes = ["text", "lang", "theme", "loading", "verdict", ...OPTIONS];
+
+  readonly #root = this.attachShadow({ mode: "open" });
+  readonly #card = make("div", "fl-card");
+  readonly #content = make("slot");
+  #figure: Island | undefined;
+  // What a script has set, if anything.
+  #assignedText: string | undefined;
+  // What the reader has made of it.
+  #changedText: string | undefined;
+  // All that the figure was drawn from. If this stays the same, so does the figure, with its focus.
+  #drawnFrom: string | undefined;
+  // Why the card shows a message instead.
+  #failure: FencelabFailure | undefined;
+  #statusTimer: ReturnType<typeof setTimeout> | undefined;
+  #hasComeNear = false;
+  #stopWaiting: (() => void) | undefined;
+
+  constructor() {
+    super();
+    if (!CAN_DRAW) return;
+    fillRoot(this.#root, this.#card, this.#applyTheme);
+    this.#card.addEventListener("fencelab-change", this.#reportChange);
+    this.#card.addEventListener("click", this.#keepFocus);
+    // While a page is being parsed, an element gets its content after it has been connected.
+    const content = new MutationObserver(() => void this.#update());
+    content.observe(this, { childList: true, characterData: true, subtree: true });
+  }
+
+  get text(): string {
+    return this.#changedText ?? this.#authorText;
+  }
+
+  set text(text: string | null | undefined) {
+    // A framework may hand back what `change` has just told it.
+    const isShown = text === this.#changedText && this.#drawnFrom === this.#inputs;
+    this.#assignedText = text?.toString();
+    if (isShown) this.#drawnFrom = this.#inputs;
+    else this.#redraw();
+  }
+
+  connectedCallback(): void {
+    adoptProperty(this, "text");
+    addEventListener("fencelab-panic", this.#showPanic);
+    this.#applyTheme();
+    void this.#update();
+  }
+
+  disconnectedCallback(): void {
+    removeEventListener("fencelab-panic", this.#showPanic);
+    this.#stopWaiting?.();
+    this.#stopWaiting = undefined;
+    void this.#update();
+  }
+
+  attributeChangedCallback(name: string, _old: string | null, value: string | null): void {
+    if (name === "theme" || name === "loading" || name === "verdict") warnOfAttribute(this, name, this.#isChinese);
+
+    if (name === "theme") this.#applyTheme();
+    else if (name === "text") this.text = value;
+    else if (name !== "verdict") void this.#update();
+  }
+
+  get #authorText(): string {
+    return unindented(this.#assignedText ?? textOf(this));
+  }
+
+  get #isChinese(): boolean {
+    return isChineseTag(languageOf(this));
+  }
+
+  get #inputs(): string {
+    return JSON.stringify([this.#authorText, this.#isChinese, OPTIONS.map((name) => this.getAttribute(name))]);
+  }
+
+  get #isCurrent(): boolean {
+    return this.#inputs === this.#drawnFrom && this.#card.hasChildNodes();
+  }
+
+  #redraw(): void {
+    if (this.#changedText !== undefined) this.#drawnFrom = undefined;
+    this.#changedText = undefined;
+    void this.#update();
+  }
+
+  // It waits first, so several changes in a row are drawn once. A removed element frees its figure, but keeps the reader's text.
+  async #update(): Promise<void> {
+    if (!CAN_DRAW) return;
+    if (this.isConnected && !this.#isCurrent) setStatus(this, "loading");
+    if (this.#keepsPoster()) return;
+    let module: Module;
+    try {
+      module = await loadModule();
+    } catch (error) {
+      console.error(error);
+      // A picture tells the reader more than the timeline's text does.
+      if (hasPoster(this)) this.#root.append(this.#content);
+      this.#fail("cannot-load", [failedToLoad(hasPoster(this) ? "" : this.text, this.#isChinese)]);
+      return;
+    }
+    // The parser may have added the poster meanwhile.
+    if (this.#keepsPoster()) return;
+    this.#reportSoon();
+    if (this.isConnected && this.#isCurrent) return;
+    if (this.#inputs !== this.#drawnFrom) this.#changedText = undefined;
+    this.#failure = undefined;
+    this.#drawnFrom = this.#inputs;
+    this.#figure?.destroy();
+    this.#figure = undefined;
+    this.#card.replaceChildren();
+    this.#content.remove();
+    if (this.isConnected && this.#authorText !== "") this.#draw(module);
+  }
+
+  // In a later task, so that the script that has made the element can still add its listeners.
+  readonly #reportSoon = (): void => {
+    clearTimeout(this.#statusTimer);
+    this.#statusTimer = setTimeout(() => this.#reportStatus());
+  };
+
+  #reportStatus(): void {
+    const page = this.ownerDocument;
+    // Until the page is parsed, the element may have only half of its text.
+    if (page.readyState === "loading") page.addEventListener("DOMContentLoaded", this.#reportSoon, { once: true });
+    else if (this.#failure) setStatus(this, this.#failure);
+    else if (!this.#figure) setStatus(this, "loading");
+    else if (this.#card.querySelector(".fl-fig")) setStatus(this, "ready");
+    // Yew is still busy with other figures.
+    else this.#reportSoon();
+  }
+
+  // An element with a poster shows that until the reader comes near. Any other has no height yet, so it starts at once.
+  #keepsPoster(): boolean {
+    if (this.#hasComeNear || isEager(this) || this.#drawnFrom !== undefined || !hasPoster(this)) return false;
+    if (!this.#content.parentNode) this.#root.append(this.#content);
+    if (this.isConnected) this.#stopWaiting ??= whenNear(this, this.#start);
+    return true;
+  }
+
+  readonly #start = (): void => {
+    this.#hasComeNear = true;
+    void this.#update();
+  };
+
+  #draw(module: Module): void {
+    const place = this.#card.appendChild(make("div"));
+    fitLabels(this.#card);
+    // The page's font may still be on its way.
+    void this.ownerDocument.fonts.ready.then(() => fitLabels(this.#card));
+    try {
+      const width = place.clientWidth || FIRST_WIDTH;
+      this.#figure = module.mount_element(place, this, this.#authorText, this.#changedText, this.#isChinese, width);
+    } catch (error) {
+      if (!Array.isArray(error)) throw error;
+      if (this.#assignedText === undefined && hasParagraphs(this)) this.#showSwallowed(error);
+      else this.#fail("mistakes", error);
+    }
+  }
+
+  // Its content may be the rest of a post, so that stays readable. Only the first mistake can be a real one.
+  #showSwallowed(mistakes: Mistake[]): void {
+    this.#fail("mistakes", [swallowedText(this.#isChinese), ...mistakes.slice(0, 1)]);
+    this.#root.append(this.#content);
+  }
+
+  #fail(reason: FencelabFailure["reason"], mistakes: Mistake[]): void {
+    this.#card.lang = this.#isChinese ? "zh" : "en";
+    this.#card.replaceChildren(...mistakes.map(mistakeNote));
+    this.#failure = { reason, message: mistakes.map(([message]) => message).join("\n") };
+    this.#reportSoon();
+  }
+
+  readonly #showPanic = (): void => {
+    // A figure that hasn't started keeps its poster.
+    if (this.#drawnFrom === undefined) return;
+    this.#figure = undefined;
+    this.#fail("stopped", [stopped(this.text, this.#isChinese)]);
+  };
+
+  readonly #applyTheme = (): void => {
+    if (CAN_DRAW) STYLE.apply(this.#root, themeOf(this));
+  };
+
+  // "Reset" disables itself, and the keyboard would be back at the top of the page.
+  readonly #keepFocus = ({ target }: Event): void => {
+    setTimeout(() => {
+      if (isElement(target) && target.closest(":disabled"))
+        this.#card.querySelector("button")?.focus({ preventScroll: true });
+    });
+  };
+
+  readonly #reportChange = (event: Event): void => {
+    const detail = (event as CustomEvent<FencelabChange>).detail;
+    // The figure also speaks up when its handle was only touched.
+    if (detail.text === this.text) return;
+    this.#changedText = detail.text;
+    this.dispatchEvent(new CustomEvent("change", { detail, bubbles: true }));
+  };
+}
