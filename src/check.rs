@@ -1,12 +1,13 @@
-//! Checks any text, as `fencelab check` does.
+//! Checks any text. `fencelab check` calls this.
 
 use crate::{
     explore::{Answer, Explorer, Options, Report, Slip},
-    program::{Diagnostic, Document},
+    lang::say,
+    program::Document,
     run::{Run, run},
-    timeline::Parsed,
+    timeline::{Diagnostic, Parsed},
     verdict::{Headline, Impact},
-    wording::{Lang, report::not_proved_for},
+    wording::{self, Lang},
 };
 use std::{error::Error, fmt, ops::ControlFlow};
 
@@ -17,10 +18,53 @@ pub struct Check {
     /// A program passes if it's safe in every order. A timeline passes if its one run meets its expectations and goals,
     /// unless a misspelt name or a goal about the wrong row may be why.
     pub passed: bool,
+    /// Why it passes or doesn't, in the explorer's terms. For a timeline, that is about its one run.
+    #[doc(hidden)]
+    pub answer: Answer,
     /// For a program: what came of trying every order.
     pub report: Option<Report>,
     /// The timeline's run or, for a program, the one in which its workers run one after the other.
     pub run: Run,
+    /// The text of that run.
+    timeline: Parsed,
+}
+
+impl Check {
+    /// Why it passes or doesn't, as `fencelab check` prints it.
+    #[must_use]
+    pub fn sentence(&self, lang: Lang) -> String {
+        if let Some(report) = &self.report {
+            return wording::report::answer(report, lang);
+        }
+        if self.run.cut {
+            return wording::cut(&self.run, lang);
+        }
+
+        let cast = &self.timeline.timeline.cast;
+        let all = self.run.expectations.len();
+        if let Some(first) = self.run.unmet_expectations().next() {
+            let met = all - self.run.unmet_expectations().count();
+            let line = first.line + 1;
+            let why = wording::expectation(first, cast, lang);
+            return say!(lang,
+                zh: "{all}条预期，符合{met}条。第{line}行：{why}",
+                en: "{met} of {all} expectations met. Line {line}: {why}");
+        }
+        if !self.run.all_passed() {
+            return wording::headline(&Headline::of(&self.timeline, &self.run), cast, lang);
+        }
+        if let Some(slip) = hiding_slip(&self.timeline, &self.run) {
+            return wording::report::not_proved_for(&slip, lang);
+        }
+
+        if all > 0 {
+            say!(lang, zh: "{all}条预期全部符合", en: "all {all} expectations met")
+        } else if self.timeline.timeline.goals.is_empty() {
+            say!(lang, zh: "没有写预期", en: "nothing is expected")
+        } else {
+            say!(lang, zh: "这次运行达到了全部目标", en: "this run meets every goal")
+        }
+    }
 }
 
 /// The errors of a text.
@@ -73,41 +117,43 @@ pub fn check(text: &str, options: Options) -> Result<Check, Unreadable> {
     Explorer::new(options).check(text)
 }
 
-/// A slip that may be the only reason why a timeline meets its expectations and goals.
-fn hiding_slip(timeline: &Parsed, run: &Run) -> Option<Slip> {
-    let slip = Slip::of(timeline)?;
-    let is_harmless = Headline::of(timeline, run).impact() != Impact::Harm;
-    // A counterexample expects its harm, and may leave another goal's row alone.
-    let shows_its_harm = !is_harmless && !run.expectations.is_empty();
-    (!shows_its_harm).then_some(slip)
-}
-
-/// Why a timeline that meets its expectations and goals still doesn't pass.
-#[doc(hidden)]
-#[must_use]
-pub fn why_unproved(timeline: &Parsed, run: &Run, lang: Lang) -> Option<String> {
-    hiding_slip(timeline, run).map(|slip| not_proved_for(&slip, lang))
-}
-
 impl Explorer {
     /// As [`check`].
     ///
     /// # Errors
     /// If the text has errors.
     pub fn check(self, text: &str) -> Result<Check, Unreadable> {
-        let document = Document::parse(text);
+        self.check_document(&Document::parse(text))
+    }
+
+    /// The same for a caller that has parsed the text to show its warnings.
+    #[doc(hidden)]
+    pub fn check_document(self, document: &Document) -> Result<Check, Unreadable> {
         if !document.is_readable() {
             return Err(Unreadable { errors: document.errors().cloned().collect() });
         }
-        let timeline = document.timeline();
+        let timeline = document.timeline().into_owned();
         let run = run(&timeline.timeline);
-        if !document.is_program {
-            let is_proved = hiding_slip(&timeline, &run).is_none();
-            let passed = !run.cut && Document::passes(&timeline, &run) && is_proved;
-            return Ok(Check { passed, report: None, run });
-        }
-        let report = self.report(&document.parsed, &mut |_| ControlFlow::Continue(()));
-        let passed = report.as_ref().is_some_and(|report| report.answer == Answer::Safe);
-        Ok(Check { passed, report, run })
+        let report = if document.is_program {
+            self.report(&document.parsed, &mut |_| ControlFlow::Continue(()))
+        } else {
+            None
+        };
+
+        let answer = match &report {
+            Some(report) => report.answer,
+            None if document.is_program => Answer::Stopped,
+            None if !run.all_passed() => Answer::Broken,
+            None if hiding_slip(&timeline, &run).is_some() => Answer::NothingToBreak,
+            None => Answer::Safe,
+        };
+        Ok(Check { passed: answer == Answer::Safe, answer, report, run, timeline })
     }
+}
+
+/// A slip that may be the only reason why a timeline meets its expectations and goals.
+fn hiding_slip(timeline: &Parsed, run: &Run) -> Option<Slip> {
+    // A counterexample expects its harm, and may leave another goal's row alone.
+    let shows_its_harm = run.outcome.impact() == Impact::Harm && !run.expectations.is_empty();
+    Slip::of(timeline).filter(|_| !shows_its_harm)
 }

@@ -80,19 +80,12 @@
 //! # Ok::<(), fencelab::Unreadable>(())
 //! ```
 //!
-//! Most of this crate's other items serve its editors and pictures. For timelines, these are enough:
-//!
-//! | to | use |
-//! |---|---|
-//! | check a timeline or a program | [`check`], which gives a [`Check`] or [`Unreadable`] |
-//! | choose what it assumes | [`explore::Options`], and [`explore::Explorer`] with [`explore::FaultKind`] |
-//! | read what came of every order | [`explore::Report`], which can be printed, with its [`explore::Answer`] and [`explore::Finding`]s |
-//! | look at one run | [`timeline::parse`], [`run()`], and the [`Run`] with its [`sim::Event`]s and [`verdict::Verdict`]s |
-//! | say it in Chinese or English | [`wording::event`], [`wording::report::answer`] and [`wording::Lang`] |
+//! To look at a run, call [`timeline::parse`] and [`run()`]. The [`Run`] has the [`sim::Event`]s, a [`verdict::Verdict`]
+//! on each property, and the [`verdict::Outcome`]. [`wording`] says them in Chinese or English.
 //!
 //! # Trying every order
 //!
-//! Use [`check`]. It reads any text, and tries every order of a program:
+//! A program says what each worker does, but not when. [`check`] tries every order of its steps:
 //!
 //! ```
 //! let program = "
@@ -111,23 +104,13 @@
 //! # Ok::<(), fencelab::Unreadable>(())
 //! ```
 //!
-//! | the other ways | are for |
-//! |---|---|
-//! | [`Explorer::check`](explore::Explorer::check) | the same, with only some kinds of fault |
-//! | [`explore::report`], [`Explorer::report`](explore::Explorer::report) | every order of a *timeline*, which `check` runs once; progress, and stopping early |
-//! | [`explore::policy_reports`] | a report for each policy that a store could have |
-//! | [`explore::explore`], [`explore::policies`] | programs that were written for earlier releases. They return no [`explore::Report`] |
-//!
-//! [`run()`] runs whatever [`timeline::parse`] has understood, even of a text with errors, as an editor
-//! needs it.
-//!
-//! The deprecated modules only forward the names of the first release, so that its programs still compile.
+//! [`explore`] has the assumptions that you can choose, and tries every order of a timeline, too.
 
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
 #![cfg_attr(doctest, doc = include_str!("../docs/library.md"))]
 
 mod check;
-mod compat;
+#[doc(hidden)]
 pub mod edit;
 pub mod explore;
 mod facade;
@@ -136,9 +119,10 @@ mod machine;
 #[doc(hidden)]
 pub mod named;
 #[doc(hidden)]
-pub mod order;
 pub mod printable;
+#[doc(hidden)]
 pub mod program;
+#[doc(hidden)]
 pub mod run;
 pub mod sim;
 pub mod timeline;
@@ -146,24 +130,28 @@ pub mod verdict;
 mod word;
 pub mod wording;
 
-pub use check::{Check, Unreadable, check, why_unproved};
-pub use compat::{differ, flip, handle, offer, say, setting};
+pub use check::{Check, Unreadable, check};
 pub use facade::{
     Lease, LockBackup, LockError, LockService, Store, StoreBackup, Versioned, Written,
 };
 pub(crate) use machine::rows;
-pub use machine::{client, clock, ids, lease, store, time, token};
+#[doc(hidden)]
+pub use machine::{client, clock};
+pub use machine::{ids, lease, store, time, token};
 #[doc(inline)]
 pub use machine::{
     lease::LeaseManager,
     store::{FencedStore, Policy, Reason},
     token::{AtEnd, Token, TokenGenerator, TokenSource},
 };
+#[doc(inline)]
 pub use run::{Run, run};
+#[doc(inline)]
 pub use verdict::Headline;
 pub use word::UnknownWord;
 
 /// Version of the JSON format, at the start of every run and every list of diagnostics. It goes up
 /// when a field is removed, renamed or changes its meaning, but not when one is added.
+#[doc(hidden)]
 #[cfg(feature = "serde")]
-pub const JSON_VERSION: u32 = 1;
+pub const JSON_VERSION: u32 = 2;

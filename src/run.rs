@@ -3,11 +3,8 @@
 use crate::{
     sim::{self, Event, EventId, JobSpan, LeaseSpan, MessageSpan, Moment, PauseSpan, Spans, Trace},
     time::Ms,
-    timeline::{
-        ast::{Goal, Timeline},
-        grammar::Parsed,
-    },
-    verdict::{self, Checked, Headline, Outcome, Verdict},
+    timeline::{ast::Timeline, grammar::Parsed},
+    verdict::{self, Checked, Headline, MissedGoal, Outcome, Verdict},
 };
 
 /// Everything that one run produced. It depends on the [`Timeline`] alone.
@@ -17,38 +14,58 @@ pub struct Run {
     /// The events, in order.
     pub events: Vec<Event>,
     /// Each lease, with its true end and the end its holder believed in.
+    #[doc(hidden)]
     pub leases: Vec<LeaseSpan>,
     /// Each pause.
+    #[doc(hidden)]
     pub pauses: Vec<PauseSpan>,
     /// Each job.
+    #[doc(hidden)]
     pub jobs: Vec<JobSpan>,
     /// Each request in flight to a store.
+    #[doc(hidden)]
     pub messages: Vec<MessageSpan>,
     /// When each statement started, indexed like [`Timeline::lines`]. For a line that waits, when
     /// the wait ended.
+    #[doc(hidden)]
     pub starts: Vec<Ms>,
     /// Each expectation, in the order of the text, and whether it was met.
     pub expectations: Vec<Checked>,
     /// The verdict on each property.
     pub verdicts: Vec<Verdict>,
-    /// The overall outcome. [`Headline::of`] says more, and checks the goals of the text.
+    /// The goals that it misses, in the order of the text.
+    #[doc(hidden)]
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub missed_goals: Vec<MissedGoal>,
+    /// The worst thing that happened.
     pub outcome: Outcome,
     /// End of the diagram: the last moment at which something happens or ends.
+    #[doc(hidden)]
     pub end: Ms,
-    /// The run was cut short: at [`sim::EVENTS_MAX`] events, or at fewer if they took too much
-    /// work.
+    /// The run was cut short, because it had too many events.
     pub cut: bool,
 }
 
 impl Run {
-    /// Whether every expectation was met. That says nothing about a text's goals, or about lines that couldn't be parsed:
-    /// [`check`](crate::check) does.
+    /// Whether the run reached its end, and met every expectation and every goal. A counterexample expects the value
+    /// that misses its goal, so only its expectations count.
+    ///
+    /// Lines that couldn't be parsed aren't part of a run. [`check`](crate::check) reports those, too.
     #[must_use]
     pub fn all_passed(&self) -> bool {
-        self.expectations.iter().all(|expectation| expectation.passed)
+        let is_counterexample = self.missed_goals.iter().any(|missed| missed.is_expected);
+        let meets_goals = self.missed_goals.is_empty() || is_counterexample;
+        !self.cut && self.unmet_expectations().next().is_none() && meets_goals
+    }
+
+    /// The expectations that it doesn't meet, in the order of the text.
+    #[doc(hidden)]
+    pub fn unmet_expectations(&self) -> impl Iterator<Item = &Checked> {
+        self.expectations.iter().filter(|expectation| !expectation.passed)
     }
 
     /// The state of the whole system at `at`, after every event of that moment.
+    #[doc(hidden)]
     #[must_use]
     pub fn moment(&self, at: Ms) -> Moment {
         Moment::at(&self.events, at)
@@ -62,20 +79,11 @@ impl Run {
 }
 
 impl Headline {
-    /// The headline about one of the text's goals, if the run missed it.
-    #[must_use]
-    pub fn of_goal(parsed: &Parsed, run: &Run, goal: &Goal) -> Option<Self> {
-        let text = (&parsed.timeline, std::slice::from_ref(goal));
-        let headline = Self::new(text, &run.events, &run.verdicts, run.outcome, run.cut);
-        (headline.as_text() == "goal-missed").then_some(headline)
-    }
-
     /// The headline of this text's run.
     #[must_use]
     pub fn of(parsed: &Parsed, run: &Run) -> Self {
-        let text = (&parsed.timeline, parsed.goals());
-        let headline = Self::new(text, &run.events, &run.verdicts, run.outcome, run.cut);
-        headline.despite(parsed.misspelling.as_ref())
+        let Run { events, verdicts, missed_goals, outcome, cut, .. } = run;
+        Self::new(&parsed.timeline, events, verdicts, missed_goals, *outcome, *cut)
     }
 }
 
@@ -103,7 +111,8 @@ fn judged(
 ) -> Run {
     let verdicts = verdict::judge(timeline, &trace.events);
     let spans = Spans::of(&trace.events);
-    let outcome = Outcome::of(timeline, &trace.events, &spans, &verdicts);
+    let missed_goals = verdict::missed_goals(timeline, &trace.events, trace.cut);
+    let outcome = Outcome::of(timeline, &trace, &spans, &verdicts, &missed_goals);
     let expectations = check(timeline, &trace, &verdicts);
     Run {
         end: spans.end,
@@ -114,7 +123,8 @@ fn judged(
         starts: trace.starts,
         expectations,
         verdicts,
-        outcome: if trace.cut { outcome.cut_short() } else { outcome },
+        missed_goals,
+        outcome,
         cut: trace.cut,
         events: trace.events,
     }

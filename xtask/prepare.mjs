@@ -1,6 +1,6 @@
 // What `npm install --allow-git=root git+GIT_URL` runs: builds the package, and lays it out as in the tarball.
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, realpathSync, rmSync } from "node:fs";
 import { resolve, sep } from "node:path";
 
 /**
@@ -19,16 +19,12 @@ if (error) {
 }
 if (status !== 0) process.exit(1);
 
-// The package.json at the root points to dist/, and released pages name files in there.
 const built = resolve(process.env.CARGO_TARGET_DIR ?? "target", "npm/fencelab");
-rmSync("dist", { recursive: true, force: true });
-cpSync(built, "dist", { recursive: true });
-
-// npm packs the root of the clone, so the package's readme and package.json have to replace the repository's.
 if (isNpmsOwnClone()) {
+  // npm packs the root of the clone, so the package's readme and package.json have to replace the repository's.
   cpSync(built, ".", { recursive: true });
-  const manifest = JSON.parse(readFileSync("package.json", "utf8"));
-  manifest.files.push("dist");
-  manifest.sideEffects.push("./dist/**");
-  writeFileSync("package.json", `${JSON.stringify(manifest, null, 2)}\n`);
+} else {
+  // Other package managers read the repository's package.json, which points to dist/.
+  rmSync("dist", { recursive: true, force: true });
+  cpSync(built, "dist", { recursive: true });
 }

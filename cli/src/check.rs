@@ -10,18 +10,13 @@ use crate::{
     sql::{self, Checker, server::Server},
 };
 use fencelab::{
-    explore::Explorer,
-    printable::visible,
-    program::Document,
-    say,
-    verdict::Headline,
-    wording::{self, Lang},
+    explore::Explorer, printable::visible, program::Document, say, timeline::Diagnostic,
+    wording::Lang,
 };
 use fencelab_diagram::story::Story;
 use fencelab_site::{Author, Problem};
 use std::{
     fmt::Write as _,
-    ops::ControlFlow,
     path::{Path, PathBuf},
 };
 
@@ -140,54 +135,19 @@ pub fn list(problems: &[Problem], lang: Lang) -> String {
 }
 
 fn text_line(document: &Document, explorer: Explorer, lang: Lang) -> (u8, String) {
-    let (parsed, mut errors) = (&document.parsed, document.errors());
-    if let Some(first) = errors.next() {
-        let (line, message) = (first.line + 1, first.message(lang));
-        let more = errors.count();
-        let line = match (lang, more) {
-            (Lang::Zh, 0) => format!("第{line}行：{message}"),
-            (Lang::Zh, _) => format!("第{line}行：{message}（另有{more}处）"),
-            (Lang::En, 0) => format!("line {line}: {message}"),
-            (Lang::En, _) => format!("line {line}: {message} (and {more} more)"),
-        };
-        return (UNREADABLE, line);
+    match explorer.check_document(document) {
+        Ok(check) => (explore::status(check.answer), check.sentence(lang)),
+        Err(unreadable) => (UNREADABLE, first_error(&unreadable.errors, lang)),
     }
-    // A program's goals are about every order.
-    let go_on = &mut |_| ControlFlow::Continue(());
-    if document.is_program
-        && let Some(report) = explorer.report(parsed, go_on)
-    {
-        return (explore::status(report.answer), wording::report::answer(&report, lang));
+}
+
+fn first_error(errors: &[Diagnostic], lang: Lang) -> String {
+    let line = errors[0].line + 1;
+    let message = errors[0].message(lang);
+    match errors.len() - 1 {
+        0 => say!(lang, zh: "第{line}行：{message}", en: "line {line}: {message}"),
+        more => say!(lang,
+            zh: "第{line}行：{message}（另有{more}处）",
+            en: "line {line}: {message} (and {more} more)"),
     }
-    let run = fencelab::run(&parsed.timeline);
-    if run.cut {
-        return (UNMET, report::cut(&run, lang));
-    }
-    if run.all_passed() && !Document::passes(parsed, &run) {
-        return (
-            UNMET,
-            wording::headline(&Headline::of(parsed, &run), &parsed.timeline.cast, lang),
-        );
-    }
-    let all = run.expectations.len();
-    let mut unmet = run.expectations.iter().filter(|it| !it.passed);
-    let Some(first) = unmet.next() else {
-        if let Some(why) = fencelab::why_unproved(parsed, &run, lang) {
-            return (explore::status(fencelab::explore::Answer::NothingToBreak), why);
-        }
-        let line = match (all, lang) {
-            (0, Lang::Zh) => "没有写预期".to_owned(),
-            (0, Lang::En) => "nothing is expected".to_owned(),
-            (_, Lang::Zh) => format!("{all}条预期全部符合"),
-            (_, Lang::En) => format!("all {all} expectations met"),
-        };
-        return (0, line);
-    };
-    let (line, passed) = (first.line + 1, all - 1 - unmet.count());
-    let sentence = wording::expectation(first, &parsed.timeline.cast, lang);
-    let line = match lang {
-        Lang::Zh => format!("{all}条预期，符合{passed}条。第{line}行：{sentence}"),
-        Lang::En => format!("{passed} of {all} expectations met. Line {line}: {sentence}"),
-    };
-    (UNMET, line)
 }

@@ -1,9 +1,18 @@
-//! A short example timeline for each diagnostic code.
+//! A short example for each diagnostic code.
 
-use fencelab::timeline::Code;
+use fencelab::{
+    program::{self, Document},
+    timeline::Code,
+};
 
-/// A timeline with this error; `None` for limits, which no short text exceeds.
-pub fn example(code: Code) -> Option<&'static str> {
+/// A text with this mistake, parsed. `None` for limits, which no short text exceeds.
+pub fn example(code: Code) -> Option<Document> {
+    let text = text(code)?;
+    // Without a worker, a text is a valid timeline.
+    Some(if code == Code::NoWorker { program::parse(text).into() } else { Document::parse(text) })
+}
+
+fn text(code: Code) -> Option<&'static str> {
     Some(match code {
         Code::UnknownStatement => "lock L\nstpe 2s\n",
         Code::MissingAction => "lock L\nA\n",
@@ -53,6 +62,47 @@ pub fn example(code: Code) -> Option<&'static str> {
         Code::MisspeltName => "lock L\nworker1 acquire\nwroker1 pause 30s\n",
         Code::LockExpires => "lock L\nA acquire\nlock expires\n",
         Code::ArrivesAtOnce => "lock L\nstore S\nA acquire\nA raise lost\n",
+        Code::NoWorker => "lock L\n",
+        Code::OutsideWorker => "lock L\nworker A, B:\n  acquire\nrelease\n",
+        Code::InsideWorker => "lock L\nworker A, B:\n  acquire\n  store S\n",
+        Code::MissingColon => "store S\nworker A, B:\n  read\n  if empty\n    write \"x\"\n",
+        Code::EmptyBlock => "store S\nworker A, B:\n  read\n  if empty:\n  write \"x\"\n",
+        Code::BadIndent => "lock L\nworker A, B:\n  acquire\n    release\n",
+        Code::MixedIndent => {
+            "store S\nworker A, B:\n  read\n  if empty:\n    write \"x\"\n\twrite \"y\"\n"
+        }
+        Code::InlineBlock => "store S\nworker A, B:\n  read\n  if empty: repeat 2: write +1\n",
+        Code::StrayElse => "store S\nworker A, B:\n  read\n  else: stop\n",
+        Code::StrayBreak => "store S\nworker A, B:\n  read\n  if empty: break\n",
+        Code::UnknownCondition => "store S\nworker A, B:\n  read\n  if not empty: stop\n",
+        Code::TimeInProgram => "lock L\nworker A, B:\n  5s acquire\n",
+        Code::FaultInProgram => "lock L\nworker A, B:\n  acquire\n  pause 30s\n",
+        Code::ExpectationInProgram => "lock L\nworker A, B:\n  acquire -> granted\n",
+        Code::NameInFront => "lock L\nworker A, B:\n  A acquire\n",
+        Code::ThenWrite => "store S\nlock L\nworker A, B:\n  acquire\n  check then write \"x\"\n",
+        Code::NoRead => "store S\nworker A, B:\n  if value > 0: write -1\n",
+        Code::NoWrite => "store S\nworker A, B:\n  retry\n",
+        Code::ImpossibleAnswer => "store S\nworker A, B:\n  write \"x\"\n  if denied: stop\n",
+        Code::NeverDenied => "lock L\nworker A, B:\n  acquire\n  if denied: stop\n",
+        Code::NeverRuns => "lock L\nworker A, B:\n  acquire\n  stop\n  release\n",
+        Code::UnwrittenGoal => "store S\nworker A, B:\n  write -1 row X\nalways S >= 0\n",
+        Code::TooManyWorkers => "lock L\nworker A, B, C, D, E, F, G, H, I:\n  acquire\n",
+        Code::TooDeep => {
+            "lock L\nworker A:\n repeat 1:\n  repeat 1:\n   repeat 1:\n    repeat 1:\n     repeat 1:\n      repeat 1:\n       repeat 1:\n        repeat 1:\n         repeat 1:\n          acquire\n"
+        }
+        Code::TooManySteps => "store S\nworker A, B:\n  repeat 20:\n    repeat 20: read\n",
+        Code::TooManyRenewals => "lock L\nworker A, B:\n  acquire\n  work 1h renewing every 1ms\n",
+        Code::NoVersionSent => {
+            "store S  accepts version = read\nworker A, B:\n  read\n  write \"x\"\n"
+        }
+        Code::ReadNotUsed => "store S = 0\nworker A, B:\n  read\n  write +1\n",
+        Code::FailoverLosesNothing => "lock L\n0s A acquire\n1s L failover\n2s B acquire\n",
+        Code::RevokeFreesNothing => "lock L\n0s A acquire\n15m L revoke\n",
+        Code::DragChangesNothing => "store S\n0s A write \"a\"\n1s A pause 5s drag\n",
+        Code::BlindWrite => "store S\nA read\nB write \"b\"\nA write \"a\"\n",
+        Code::WatchdogNeverRenews => {
+            "lock L\n0s A acquire\n1s A release\n2s A work 30s renewing every 3s\n"
+        }
         Code::TextTooLong | Code::TooManyLines | Code::NameTooLong | Code::TooManyNames => {
             return None;
         }
@@ -62,15 +112,14 @@ pub fn example(code: Code) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use fencelab::timeline::parse;
 
     #[test]
     fn each_example_shows_its_code_and_no_other() {
         let mut shown = 0;
         for code in Code::ALL {
             let Some(example) = example(code) else { continue };
-            let codes: Vec<Code> = parse(example).diagnostics.iter().map(|it| it.code()).collect();
-            assert_eq!(codes, [code], "{example}");
+            let codes: Vec<Code> = example.diagnostics.iter().map(|it| it.code()).collect();
+            assert_eq!(codes, [code], "{}", example.parsed.text());
             shown += 1;
         }
         assert_eq!(shown, Code::ALL.len() - 4, "all but the limits");

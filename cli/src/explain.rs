@@ -1,13 +1,8 @@
 //! `explain`: explains a diagnostic code with an example, which is parsed on the spot.
 
-use crate::{
-    Answer, UNREADABLE,
-    examples::example,
-    program_examples::{EXAMPLES, parse},
-    report, sql,
-};
+use crate::{Answer, UNREADABLE, examples::example, report, sql};
 use fencelab::{
-    program::{self, Document},
+    program::Document,
     timeline::{self, Code, Problem},
     wording::Lang,
 };
@@ -19,13 +14,12 @@ pub fn code(text: &str, lang: Lang) -> Answer {
     if let Some((_, script)) = sql::EXAMPLES.iter().find(|(code, _)| *code == wanted) {
         return Answer::new(sql::explain(script, lang), 0);
     }
-    let out = match (wanted.parse(), EXAMPLES.iter().find(|it| it.0 == wanted)) {
-        (Ok(code), _) => example(code).map_or_else(
-            || of_limit(code, lang),
-            |it| explanation(&wanted, &Document::parse(it), lang),
-        ),
-        (_, Some((_, example))) => explanation(&wanted, &parse(example), lang),
-        _ => return Answer { out: String::new(), err: unknown(text, lang), status: UNREADABLE },
+    let Ok(code) = wanted.parse() else {
+        return Answer { out: String::new(), err: unknown(text, lang), status: UNREADABLE };
+    };
+    let out = match example(code) {
+        Some(example) => explanation(code, &example, lang),
+        None => of_limit(code, lang),
     };
     Answer::new(out, 0)
 }
@@ -35,7 +29,7 @@ pub fn all(lang: Lang) -> Answer {
     Answer::new(list(lang), 0)
 }
 
-fn explanation(code: &str, example: &Document, lang: Lang) -> String {
+fn explanation(code: Code, example: &Document, lang: Lang) -> String {
     let mut out = report::diagnostics(example, Path::new("example.tl"), lang);
     let found = example.diagnostics.iter().find(|it| it.code() == code);
     if let Some(fix) = found.and_then(|it| it.fix.as_ref()) {
@@ -71,7 +65,7 @@ fn unknown(text: &str, lang: Lang) -> String {
 
 fn list(lang: Lang) -> String {
     let of_sql = sql::EXAMPLES.map(|(code, _)| code);
-    let all = [&Code::ALL.map(Code::as_text), program::CODES, &of_sql].concat().join("\n  ");
+    let all = [&Code::ALL.map(Code::as_text)[..], &of_sql].concat().join("\n  ");
     match lang {
         Lang::Zh => format!("所有代码：\n  {all}\n"),
         Lang::En => format!("All codes:\n  {all}\n"),

@@ -4,8 +4,8 @@ use fencelab::{
     JSON_VERSION, Run,
     ids::Cast,
     printable::sign,
-    program::{Diagnostic, Document},
-    timeline::Parsed,
+    program::Document,
+    timeline::{Diagnostic, Edit, Parsed, Severity, Span},
     verdict::{Headline, Impact},
     wording::{self, Lang},
 };
@@ -88,15 +88,13 @@ struct Readable<'a> {
     cast: &'a Cast,
     sentences: Vec<String>,
     passed: bool,
-    /// What release 8885458 calls `passed`.
-    met: bool,
     headline: ReadableHeadline,
     /// For a program: the timeline that was run. The run's lines and spans are in this text.
     #[serde(skip_serializing_if = "Option::is_none")]
     timeline: Option<&'a str>,
     /// The warnings about the text that was run.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    warnings: Vec<Diagnostic>,
+    warnings: Vec<DiagnosticView<'a>>,
     run: &'a Run,
 }
 
@@ -110,14 +108,37 @@ struct ReadableHeadline {
 #[derive(Serialize)]
 struct Unreadable<'a> {
     version: u32,
-    diagnostics: &'a [Diagnostic],
+    diagnostics: Vec<DiagnosticView<'a>>,
+}
+
+#[derive(Serialize)]
+struct DiagnosticView<'a> {
+    code: &'static str,
+    severity: Severity,
+    span: Span,
+    line: u32,
+    message: String,
+    help: String,
+    fix: Option<&'a Edit>,
+}
+
+fn diagnostics(all: &[Diagnostic], lang: Lang) -> Vec<DiagnosticView<'_>> {
+    let views = all.iter().map(|diagnostic| DiagnosticView {
+        code: diagnostic.code().as_text(),
+        severity: diagnostic.severity,
+        span: diagnostic.span,
+        line: diagnostic.line,
+        message: diagnostic.message(lang),
+        help: diagnostic.help(lang),
+        fix: diagnostic.fix.as_ref(),
+    });
+    views.collect()
 }
 
 /// The run of `parsed`, which is the document's timeline, as JSON.
 pub fn run(document: &Document, parsed: &Parsed, run: &Run, lang: Lang) -> String {
     let cast = &parsed.timeline.cast;
     let sentences = run.events.iter().map(|event| wording::event(event, cast, lang)).collect();
-    let passed = Document::passes(parsed, run);
     let it = Headline::of(parsed, run);
     let headline = ReadableHeadline {
         kind: it.as_text(),
@@ -125,26 +146,25 @@ pub fn run(document: &Document, parsed: &Parsed, run: &Run, lang: Lang) -> Strin
         says: wording::headline(&it, cast, lang),
     };
     let timeline = document.is_program.then(|| parsed.text());
-    let warnings = match document.is_program {
-        true => parsed.diagnostics.iter().cloned().map(Diagnostic::from).collect(),
-        false => document.diagnostics.clone(),
-    };
+    let warnings = if document.is_program { &parsed.diagnostics } else { &document.diagnostics };
     print(&Readable {
         version: JSON_VERSION,
         cast,
         sentences,
-        passed,
-        met: passed,
+        passed: run.all_passed(),
         headline,
         timeline,
-        warnings,
+        warnings: diagnostics(warnings, lang),
         run,
     })
 }
 
 /// The diagnostics as JSON.
-pub fn unreadable(document: &Document) -> String {
-    print(&Unreadable { version: JSON_VERSION, diagnostics: &document.diagnostics })
+pub fn unreadable(document: &Document, lang: Lang) -> String {
+    print(&Unreadable {
+        version: JSON_VERSION,
+        diagnostics: diagnostics(&document.diagnostics, lang),
+    })
 }
 
 /// Any value as JSON.

@@ -10,7 +10,6 @@ mod fmt;
 mod grade;
 mod json;
 mod new;
-mod program_examples;
 mod report;
 mod served;
 mod site;
@@ -368,7 +367,7 @@ fn parse(file: &Path, text: &str, lang: Lang, json: bool) -> Result<Document, An
     let document = Document::parse(text);
     match (document.is_readable(), json) {
         (true, _) => Ok(document),
-        (false, true) => Err(Answer::new(json::unreadable(&document), UNREADABLE)),
+        (false, true) => Err(Answer::new(json::unreadable(&document, lang), UNREADABLE)),
         (false, false) => Err(Answer::new(report::diagnostics(&document, file, lang), UNREADABLE)),
     }
 }
@@ -399,11 +398,7 @@ fn run(file: &Path, lang: Lang, json: bool) -> Answer {
             en: "this run reaches 24 h, where a timeline ends and cuts leases and jobs short, so what follows means nothing; `explore` has no such limit");
         err += &files::about(file, &why, lang);
     }
-    Answer {
-        out: output,
-        err,
-        status: if Document::passes(&parsed, &run) && !run.cut { 0 } else { UNMET },
-    }
+    Answer { out: output, err, status: if run.all_passed() { 0 } else { UNMET } }
 }
 
 fn completions(shell: clap_complete::Shell) -> Answer {

@@ -4,9 +4,9 @@ use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
 use fencelab::{
     Run,
     printable::visible,
-    program::{Diagnostic, Document},
+    program::Document,
     say,
-    timeline::{Code, Parsed, Severity, limits::DIAGNOSTICS_MAX, with_plain_line_ends},
+    timeline::{Code, Diagnostic, Parsed, Severity, limits::DIAGNOSTICS_MAX, with_plain_line_ends},
     verdict::{Checked, Headline},
     wording::{self, Lang},
 };
@@ -31,7 +31,7 @@ pub fn diagnostics(document: &Document, file: &Path, lang: Lang) -> String {
 /// The warnings of a readable text, if they can change what its verdict means: a program's; a mistyped name, which is one
 /// more client; or a pitfall, such as a missing `from read`.
 pub fn warnings(document: &Document, file: &Path, lang: Lang) -> String {
-    let matters = |it: &Diagnostic| it.is_pitfall() || it.code() == Code::NameTaken.as_text();
+    let matters = |it: &Diagnostic| it.is_pitfall() || it.code() == Code::NameTaken;
     if document.is_program || document.diagnostics.iter().any(matters) {
         diagnostics(document, file, lang)
     } else {
@@ -62,7 +62,7 @@ fn excerpt(diagnostic: &Diagnostic, parsed: &Parsed, path: &str, lang: Lang) -> 
     let mut advice = vec![diagnostic.help(lang)];
     advice.extend(diagnostic.fix_label(lang));
     let advice = advice.into_iter().map(|text| help.clone().message(text));
-    let title = level.primary_title(diagnostic.message(lang)).id(diagnostic.code());
+    let title = level.primary_title(diagnostic.message(lang)).id(diagnostic.code().as_text());
     let group = title.element(snippet).elements(advice);
     Renderer::plain().render(&[group])
 }
@@ -78,7 +78,7 @@ pub fn run(parsed: &Parsed, run: &Run, is_program: bool, lang: Lang) -> String {
     }
     let _ = writeln!(out, "\n{}\n", wording::headline(&Headline::of(parsed, run), cast, lang));
     if run.cut {
-        let _ = writeln!(out, "! {}\n", cut(run, lang));
+        let _ = writeln!(out, "! {}\n", wording::cut(run, lang));
     }
     for verdict in &run.verdicts {
         let mark = if verdict.holds() { '·' } else { '!' };
@@ -96,26 +96,15 @@ pub fn run(parsed: &Parsed, run: &Run, is_program: bool, lang: Lang) -> String {
         true => say!(lang,
             zh: "这里的worker一个接一个运行，只是一种顺序。用fencelab explore试遍所有顺序。\n",
             en: "The workers ran one after the other, which is just one order. `fencelab explore` tries them all.\n"),
-        false => expectations(parsed, run, lang) + &missed_goals(parsed, run, lang),
+        false => expectations(parsed, run, lang) + &missed_goals(run, lang),
     };
     out + "\n" + &last
 }
 
-/// The message for a run that was cut short.
-pub fn cut(run: &Run, lang: Lang) -> String {
-    let events = run.events.len();
-    match lang {
-        Lang::Zh => format!("事件太多，只运行了前{events}个，之后的没有检查。"),
-        Lang::En => format!("Stopped after {events} events. Nothing later is checked."),
-    }
-}
-
 /// A line for each goal that the run misses, since that decides the exit status, too.
-fn missed_goals(parsed: &Parsed, run: &Run, lang: Lang) -> String {
-    let missed =
-        parsed.goals().iter().filter(|goal| Headline::of_goal(parsed, run, goal).is_some());
-    let lines = missed.map(|goal| {
-        let line = goal.line + 1;
+fn missed_goals(run: &Run, lang: Lang) -> String {
+    let lines = run.missed_goals.iter().map(|missed| {
+        let line = missed.goal.line + 1;
         say!(lang, zh: "✗ 第{line}行：目标没有达到。\n", en: "✗ line {line}: This goal isn't met.\n")
     });
     lines.collect()
@@ -125,7 +114,7 @@ fn missed_goals(parsed: &Parsed, run: &Run, lang: Lang) -> String {
 /// happened.
 fn expectations(parsed: &Parsed, run: &Run, lang: Lang) -> String {
     let all = run.expectations.len();
-    let unmet: Vec<&Checked> = run.expectations.iter().filter(|passed| !passed.passed).collect();
+    let unmet: Vec<&Checked> = run.unmet_expectations().collect();
     let passed = all - unmet.len();
     let mut out = match lang {
         Lang::Zh => format!("{all}条预期，符合{passed}条。\n"),

@@ -6,7 +6,7 @@ use crate::{
     run::without_expectations,
     time::Ms,
     timeline::grammar::{Parsed, parse_as_typed},
-    verdict::{Headline, Outcome},
+    verdict::Outcome,
 };
 use std::cell::{Cell, RefCell};
 
@@ -72,44 +72,12 @@ pub(super) fn outcome_flips(
     handle: &Handle,
     outcome: &dyn Fn(Ms) -> Outcome,
 ) -> Vec<Flip> {
-    let found = changes(parsed, run, handle, outcome).into_iter();
-    found
-        .map(|(value, before, after)| Flip { value, at: handle.anchor.plus(value), before, after })
-        .collect()
-}
-
-/// The headline for the handle's lowest value, and for each value at which the headline's kind changes. Unlike flip
-/// points, headlines know of the text's goals. `edited` gives the text for a value.
-///
-/// The search is that of [`flips`], so the list may be incomplete.
-#[must_use]
-pub fn headlines(
-    parsed: &Parsed,
-    run: &Run,
-    handle: &Handle,
-    edited: &dyn Fn(Ms) -> String,
-) -> Vec<(Ms, Headline)> {
-    let headline = |value: Ms| {
-        let parsed = parse_as_typed(&edited(value));
-        Headline::of(&parsed, &without_expectations(&parsed.timeline))
-    };
-    let found = changes(parsed, run, handle, &|value| headline(value).as_text());
-    let values = [handle.min].into_iter().chain(found.into_iter().map(|(value, ..)| value));
-    values.map(|value| (value, headline(value))).collect()
-}
-
-/// Each value at which `outcome` changes, with its result before and after.
-fn changes<T: Copy + Eq>(
-    parsed: &Parsed,
-    run: &Run,
-    handle: &Handle,
-    outcome: &dyn Fn(Ms) -> T,
-) -> Vec<(Ms, T, T)> {
     let cost = run.events.len() + parsed.text().len() / BYTES_AN_EVENT;
     let tries = (TRIES_COST_MAX / cost.max(1)).min(TRIES_MAX);
     let values = candidates(run, handle, tries);
     let left = Cell::new((COST_MAX / cost.max(1)).saturating_sub(values.len()));
-    let tried: Vec<(Ms, T)> = values.into_iter().map(|value| (value, outcome(value))).collect();
+    let tried: Vec<(Ms, Outcome)> =
+        values.into_iter().map(|value| (value, outcome(value))).collect();
     let outcome = |value: Ms| {
         left.set(left.get().checked_sub(1)?);
         Some(outcome(value))
@@ -120,7 +88,9 @@ fn changes<T: Copy + Eq>(
             narrow(&outcome, low, high, &mut found);
         }
     }
-    found
+    let flip =
+        |(value, before, after)| Flip { value, at: handle.anchor.plus(value), before, after };
+    found.into_iter().map(flip).collect()
 }
 
 fn candidates(run: &Run, handle: &Handle, tries: usize) -> Vec<Ms> {
@@ -147,11 +117,11 @@ fn candidates(run: &Run, handle: &Handle, tries: usize) -> Vec<Ms> {
 
 /// Finds the changes between two values with different outcomes by bisection, until `outcome` runs
 /// out of budget.
-fn narrow<T: Copy + Eq>(
-    outcome: &impl Fn(Ms) -> Option<T>,
-    low: (Ms, T),
-    high: (Ms, T),
-    found: &mut Vec<(Ms, T, T)>,
+fn narrow(
+    outcome: &impl Fn(Ms) -> Option<Outcome>,
+    low: (Ms, Outcome),
+    high: (Ms, Outcome),
+    found: &mut Vec<(Ms, Outcome, Outcome)>,
 ) {
     if low.1 == high.1 {
         return;

@@ -12,7 +12,7 @@ use crate::{
         ast::{Action, Ask, AskKind, ClientFault, Statement, Timeline},
         grammar::{Parsed, parse_as_typed},
     },
-    verdict::{Headline, Impact, Outcome},
+    verdict::Outcome,
 };
 
 /// Where a reader may drag a handle. Every line of a timeline happens as written, so beyond these limits a client
@@ -39,8 +39,6 @@ pub struct Track {
     pub flips: Vec<Flip>,
     /// The lines that move with the handle.
     pub followers: Followers,
-    /// Whether the text's goals are missed at some positions, and met at others. `None` without goals.
-    decides_goals: Option<bool>,
 }
 
 impl Track {
@@ -66,30 +64,18 @@ impl Track {
         }
         let (first, last) = (first.min(handle.at), last.max(handle.at));
         flips.retain(|flip| first < flip.at && flip.at <= last);
-        let decides_goals = (!parsed.goals().is_empty()).then(|| {
-            let ends = [first, handle.at, last].map(|at| at.minus(handle.anchor));
-            let values = ends.into_iter().chain(flips.iter().map(|flip| flip.value));
-            let mut impacts = values.map(|value| impact(&moved(parsed, handle, &followers, value)));
-            let at_first = impacts.next();
-            impacts.any(|other| Some(other) != at_first)
-        });
-        Self { first, last, flips, followers, decides_goals }
+        Self { first, last, flips, followers }
     }
 
     /// Whether dragging makes the story end better or worse.
     #[must_use]
     pub fn is_worth_dragging(&self) -> bool {
-        let changes_impact = |flip: &Flip| flip.before.impact() != flip.after.impact();
-        self.decides_goals.unwrap_or_else(|| self.flips.iter().any(changes_impact))
+        self.flips.iter().any(|flip| flip.before.impact() != flip.after.impact())
     }
 }
 
 fn moved(parsed: &Parsed, handle: &Handle, followers: &Followers, value: Ms) -> Parsed {
     parse_as_typed(&followers.edit(parsed, handle, value).apply(parsed.text()))
-}
-
-fn impact(parsed: &Parsed) -> Impact {
-    Headline::of(parsed, &without_expectations(&parsed.timeline)).impact()
 }
 
 /// The handle's range. A line's time stays behind what that line builds on, and before what builds on it.
@@ -118,7 +104,7 @@ fn between_own_lines(timeline: &Timeline, run: &Run, handle: &Handle) -> (Ms, Ms
 fn last_crash_in_time(timeline: &Timeline, run: &Run, handle: &Handle) -> Option<Ms> {
     let own = timeline.lines.iter().find(|line| line.number == handle.line)?;
     let is_crash = matches!(own.statement, Statement::ClientFault(_, ClientFault::Crash { .. }));
-    let is_stuck = matches!(run.outcome, Outcome::StuckLock { .. });
+    let is_stuck = matches!(run.outcome, Outcome::StuckLock { .. } | Outcome::Starved { .. });
     if handle.kind != HandleKind::Start || !is_crash || !is_stuck {
         return None;
     }

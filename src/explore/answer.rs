@@ -3,7 +3,10 @@
 use super::{fault_kind::FaultKind, options::Options};
 use crate::{
     ids::{Cast, ClientId, LockId},
-    timeline::{Parsed, ast::Property, grammar::Misspelling},
+    timeline::{
+        Parsed,
+        ast::{Misspelling, Property},
+    },
 };
 
 /// The answer to "Can it still go wrong?"
@@ -104,10 +107,10 @@ pub(crate) enum Slip {
 impl Slip {
     /// The first slip of a timeline, or of a program's statements.
     pub(crate) fn of(parsed: &Parsed) -> Option<Self> {
-        if let Some(misspelling) = &parsed.misspelling {
+        if let Some(misspelling) = &parsed.timeline.misspelling {
             return Some(Self::Name(misspelling.clone()));
         }
-        let goal = parsed.unwritten_goals().next()?;
+        let goal = parsed.timeline.unwritten_goals().next()?;
         Some(Self::Goal(goal.span.of(parsed.text()).to_owned()))
     }
 

@@ -1,12 +1,7 @@
 //! Writes after a read. If nothing says `from read`, their values don't depend on what was read. Whoever wrote the
 //! timeline may have meant that they do.
 
-use super::{
-    answer::Answer,
-    options::{Explorer, Options},
-    scenario::Step,
-    subject::Subject,
-};
+use super::{answer::Answer, options::Explorer, scenario::Step, subject::Subject};
 use crate::timeline::{
     Parsed,
     ast::{Action, Line},
@@ -15,17 +10,9 @@ use crate::timeline::{
 };
 use std::ops::ControlFlow;
 
-/// The text with `from read` in each write that comes after a read, if something can go wrong then.
-pub fn from_read(
-    parsed: &Parsed,
-    options: Options,
-    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-) -> Option<String> {
-    Explorer::new(options).with_from_read(parsed, progress)
-}
-
 impl Explorer {
-    /// As [`from_read`].
+    /// The text with `from read` in each write that comes after a read, if something can go wrong then.
+    #[doc(hidden)]
     pub fn with_from_read(
         self,
         parsed: &Parsed,

@@ -7,7 +7,7 @@ use crate::{
     sim::{Event, EventKind},
     time::Ms,
     timeline::{Parsed, ast::Property},
-    verdict::{Starved, deadlock, locks_out, missed_goal, starved},
+    verdict::{Starved, deadlock, locks_out, starved},
 };
 
 /// A store's check locks out the holder.
@@ -70,7 +70,7 @@ pub(super) fn of_run(parsed: &Parsed, run: &Run) -> Marks {
     violated.fold(0, |all, it| all | of(it.property))
         | when(locks_out(events), LOCKED_OUT)
         | events.iter().fold(0, |all, it| all | of_event(it))
-        | when(parsed.goals().iter().any(|it| missed_goal(it, timeline, events).is_some()), GOAL)
+        | when(!run.missed_goals.is_empty(), GOAL)
         | when(deadlock(timeline, events).is_some(), DEADLOCK)
         | when(starved(timeline, events).is_some_and(is_for_ever), STUCK)
 }

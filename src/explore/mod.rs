@@ -18,11 +18,10 @@ mod answer;
 mod as_program;
 mod denial;
 mod example;
-mod explored;
 mod fault_kind;
 mod find;
-mod fix;
 mod from_read;
+#[doc(hidden)]
 pub mod game;
 mod gentlest;
 mod intern;
@@ -47,15 +46,19 @@ mod timed_coverage;
 mod timers;
 mod transition;
 
-pub use answer::{Answer, Bound, Finding, Near, OpenLine, Problem, Reason, Report};
+pub use answer::{Answer, Finding, Near, Problem, Reason, Report};
 pub(crate) use answer::{ForeignRelease, Slip};
-pub use as_program::program_of;
-pub use explored::{Example, Explored, Unsupported, What, explore};
 pub use fault_kind::FaultKind;
-pub use fix::{Fix, fix};
-pub use from_read::from_read;
-pub use options::{Explorer, Options, Reductions};
-pub use policies::{OfPolicy, PolicyReport, policies, policy_reports};
-pub use remedy::Remedy;
+pub use options::{Explorer, Options};
+pub use policies::{PolicyReport, policy_reports};
 pub(crate) use remedy::{Measure, RemedyChange};
-pub use report::{own_order, report, report_with};
+pub use report::report;
+
+#[doc(hidden)]
+pub use {
+    answer::{Bound, OpenLine},
+    as_program::program_of,
+    options::{Reductions, STATES_MAX},
+    remedy::Remedy,
+    report::own_order,
+};

@@ -2,6 +2,9 @@
 
 use super::fault_kind::{FaultKind, FaultKinds};
 
+/// A search stops after this many states, unless it's told otherwise.
+pub const STATES_MAX: u32 = 1_000_000;
+
 /// How to explore. An [`Explorer`] can be told more.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
@@ -36,12 +39,12 @@ impl Default for Options {
             in_order: true,
             faults: 0,
             only_clients_fail: false,
-            states_max: 1_000_000,
+            states_max: STATES_MAX,
         }
     }
 }
 
-/// The explorer with its settings. Its methods are the functions of this module, which take [`Options`] only.
+/// The explorer with its settings. Beyond [`Options`], those include the kinds of fault to try.
 ///
 /// ```
 /// use fencelab::explore::{Explorer, FaultKind, Options};
@@ -76,6 +79,13 @@ impl Explorer {
     #[must_use]
     pub fn only(self, kinds: &[FaultKind]) -> Self {
         Self { fault_kinds: kinds.iter().copied().collect(), ..self }
+    }
+
+    /// Uses only these reductions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_reductions(self, reductions: Reductions) -> Self {
+        Self { reductions, ..self }
     }
 
     /// The kinds of fault to try in a program, or in a timeline.

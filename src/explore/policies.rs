@@ -2,7 +2,6 @@
 
 use super::{
     answer::Report,
-    explored::{Explored, Unsupported, unreadable},
     marks,
     model::{Rules, World},
     options::{Explorer, Options},
@@ -27,18 +26,6 @@ pub struct PolicyReport {
     pub fits: bool,
     /// What can happen.
     pub report: Report,
-}
-
-/// A [`PolicyReport`] in the terms of [`super::explore`].
-pub struct OfPolicy {
-    /// What the store compares.
-    pub policy: Policy,
-    /// The reader's text with this policy.
-    pub text: String,
-    /// The writes carry what it compares.
-    pub fits: bool,
-    /// What can happen.
-    pub explored: Explored,
 }
 
 /// Explores the scenario under every policy of this store. `None` if it's a program with errors.
@@ -107,24 +94,4 @@ impl Explorer {
         });
         all.collect()
     }
-}
-
-/// Like [`policy_reports`], in the terms of [`super::explore`].
-///
-/// # Errors
-/// If the text is a program with errors.
-pub fn policies(
-    parsed: &Parsed,
-    store: StoreId,
-    options: Options,
-    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-) -> Result<Vec<OfPolicy>, Vec<Unsupported>> {
-    let all = policy_reports(parsed, store, options, progress).ok_or_else(unreadable)?;
-    let row = |PolicyReport { policy, text, fits, report }| OfPolicy {
-        policy,
-        text,
-        fits,
-        explored: report.into(),
-    };
-    Ok(all.into_iter().map(row).collect())
 }

@@ -9,7 +9,7 @@ use super::{
     gentlest::{Gentlest, gentlest},
     marks::{self, each, when},
     model::World,
-    options::{Explorer, Options, Reductions},
+    options::{Explorer, Options},
     relax::harms_by_being_slow,
     scaled::scaled,
     scenario::{Scenario, Step},
@@ -28,7 +28,7 @@ use crate::{
         ast::{Action, Property, StoreFault},
         parse,
     },
-    verdict::{missed_goal, starved},
+    verdict::starved,
 };
 use std::ops::ControlFlow;
 
@@ -42,19 +42,6 @@ pub fn report(
     progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
 ) -> Option<Report> {
     Explorer::new(options).report(parsed, progress)
-}
-
-/// [`report`] with only these reductions.
-#[doc(hidden)]
-pub fn report_with(
-    parsed: &Parsed,
-    options: Options,
-    reductions: Reductions,
-    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-) -> Option<Report> {
-    let mut explorer = Explorer::new(options);
-    explorer.reductions = reductions;
-    explorer.report(parsed, progress)
 }
 
 impl Explorer {
@@ -92,7 +79,7 @@ fn answer(
     let Subject { scenario, own, run, .. } = subject;
     let mut world = subject.world(explorer);
     let harmful = marks::HARM | when(scenario.is_program, marks::WAITING);
-    let decisive = if scenario.goals.is_empty() { harmful } else { marks::GOAL };
+    let decisive = if scenario.timeline.goals.is_empty() { harmful } else { marks::GOAL };
     // A run that was cut short has no end at which a task could be half done, or a goal missed. And one run doesn't
     // show whether a client that was denied would go on waiting.
     let unsure = marks::STUCK | when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
@@ -131,8 +118,9 @@ fn answer(
     let open = way(marks::OPEN).and_then(|it| world.move_of(*it.choices.last()?).step);
     let open = open.and_then(|step| open_line(scenario, &scenario.steps[step]));
     let has = |problem| harm.iter().any(|it| it.problem == problem);
-    let is_tested =
-        found.searched.marks & marks::LATE != 0 || !scenario.goals.is_empty() || collides(scenario);
+    let is_tested = found.searched.marks & marks::LATE != 0
+        || !scenario.timeline.goals.is_empty()
+        || collides(scenario);
     let complete =
         found.searched.complete && found.undecided & decisive & !first_mark == 0 && !run.cut;
     let slip = subject.slip.as_ref().map(Slip::reason);
@@ -178,7 +166,7 @@ fn answer(
         drops_short_pauses: explorer.options.short_pauses && !world.rules.options.short_pauses,
         unreached: if is_safe { world.coverage.unreached(scenario) } else { Vec::new() },
         accepts_no_write: is_safe && world.coverage.accepts_no_write(scenario),
-        goals: own.goals().iter().map(|it| it.span.of(own.text()).to_owned()).collect(),
+        goals: own.timeline.goals.iter().map(|it| it.span.of(own.text()).to_owned()).collect(),
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
@@ -214,12 +202,10 @@ fn stuck_after_crash(world: &World) -> Vec<LockId> {
 fn finding(mark: Marks, text: String) -> Finding {
     let problem = match mark {
         marks::GOAL => {
-            let parsed = parse(&text);
-            let events = run(&parsed.timeline).events;
-            let missed = parsed
-                .goals()
-                .iter()
-                .position(|it| missed_goal(it, &parsed.timeline, &events).is_some());
+            let timeline = parse(&text).timeline;
+            let first = run(&timeline).missed_goals.into_iter().next();
+            let missed =
+                first.and_then(|first| timeline.goals.iter().position(|goal| *goal == first.goal));
             Problem::Goal(missed.unwrap_or_default())
         }
         marks::DEADLOCK => Problem::Deadlock,

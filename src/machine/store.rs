@@ -19,10 +19,6 @@ use crate::{
 use litemap::LiteMap;
 use std::cmp::Ordering;
 
-/// An earlier name of [`WriteRequest`].
-#[deprecated(note = "use `store::WriteRequest`")]
-pub type Offer = WriteRequest;
-
 /// What a watermark covers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Scope {

@@ -3,18 +3,19 @@
 use super::{
     code::Condition,
     detect::is_colon,
-    diagnostic::{Diagnostic, Failure, Findings},
-    habit::Habit,
-    limits::{NESTING_MAX, REPEAT_MAX, WORKERS_MAX},
-    mistake::Mistake,
+    findings::Findings,
     outline::{Line, OUTER, Section},
     statement::{CONDITIONS, STATEMENTS, Simple, condition, simple},
 };
 use crate::{
     ids::ClientId,
     timeline::{
-        PieceKind, Problem, Severity,
-        grammar::{ACTIONS, Cursor, NameKind, SymbolTable, WORK_OPTIONS, WRITE_OPTIONS},
+        PieceKind, Problem,
+        grammar::{
+            ACTIONS, Cursor, Diagnostic, Habit, Mistake, NameKind, ParseError, SymbolTable,
+            WORK_OPTIONS, WRITE_OPTIONS,
+        },
+        limits::{NESTING_MAX, REPEAT_MAX, WORKERS_MAX},
         words::{Word, find_keyword, spells, unquoted},
     },
 };
@@ -65,16 +66,16 @@ impl<'t> Blocks<'_, 't> {
     }
 
     /// `A, B`
-    fn read_names(&mut self, cursor: &mut Cursor<'t>) -> Result<(), Failure> {
+    fn read_names(&mut self, cursor: &mut Cursor<'t>) -> Result<(), ParseError> {
         let first = self.workers.len();
         loop {
             let name = cursor.new_name(NameKind::Client)?;
             if self.workers.iter().any(|(known, _)| *known == unquoted(name.text)) {
                 let twice = Problem::DeclaredTwice { name: name.text.into() };
-                return Err(Diagnostic::shared(twice, name).into());
+                return Err(Diagnostic::at(twice, name).into());
             }
             if self.workers.len() == WORKERS_MAX {
-                return Err(Diagnostic::new(Mistake::TooManyWorkers, name).into());
+                return Err(Diagnostic::of_mistake(Mistake::TooManyWorkers, name).into());
             }
             let client = self.names.add_client(name, true)?;
             self.workers.push((unquoted(name.text), client));
@@ -99,11 +100,11 @@ impl<'t> Blocks<'_, 't> {
         mut cursor: Cursor<'t>,
         below: &[Line<'t>],
         around: Around,
-        head: fn(&mut Self, &mut Cursor<'t>) -> Result<T, Failure>,
+        head: fn(&mut Self, &mut Cursor<'t>) -> Result<T, ParseError>,
     ) -> (Option<T>, Vec<Node<'t>>) {
         let keyword = cursor.accept(cursor.peek_keyword(&["worker", "if", "else", "repeat"]));
         if around.blocks > NESTING_MAX {
-            self.findings.add(Diagnostic::new(Mistake::TooDeep, keyword));
+            self.findings.add(Diagnostic::of_mistake(Mistake::TooDeep, keyword));
             return (None, Vec::new());
         }
         let has_loop = around.has_loop || keyword.text == "repeat";
@@ -115,7 +116,7 @@ impl<'t> Blocks<'_, 't> {
         }
         if head.is_some() && below.is_empty() {
             offer(&cursor, around, &["if", "else", "repeat"]);
-            self.findings.add(Diagnostic::new(Mistake::EmptyBlock, keyword));
+            self.findings.add(Diagnostic::of_mistake(Mistake::EmptyBlock, keyword));
         }
         (head, self.block(below, around))
     }
@@ -134,8 +135,8 @@ impl<'t> Blocks<'_, 't> {
             self.depths[first.line as usize] = around.blocks;
             match line.indent.partial_cmp(&indent) {
                 Some(Ordering::Equal) => {}
-                Some(_) => self.findings.add(Diagnostic::new(Mistake::BadIndent, first)),
-                None => self.findings.add(Diagnostic::new(Mistake::MixedIndent, first)),
+                Some(_) => self.findings.add(Diagnostic::of_mistake(Mistake::BadIndent, first)),
+                None => self.findings.add(Diagnostic::of_mistake(Mistake::MixedIndent, first)),
             }
             match first.text {
                 "" => offer(&cursor, around, if follows_if { &[] } else { &["else"] }),
@@ -150,7 +151,7 @@ impl<'t> Blocks<'_, 't> {
                 }
                 "else" => {
                     if !follows_if {
-                        self.findings.add(Diagnostic::new(Mistake::StrayElse, first));
+                        self.findings.add(Diagnostic::of_mistake(Mistake::StrayElse, first));
                     }
                     let (_, block) = self.compound(cursor, below, around, |_, _| Ok(()));
                     if let Some(Node { kind: Kind::If { otherwise, .. }, .. }) = nodes.last_mut() {
@@ -181,15 +182,15 @@ impl<'t> Blocks<'_, 't> {
         let is_outer = find_keyword(at.text, &OUTER)
             .is_some_and(|it| it != "lock" || self.names.locks.is_empty());
         let read = if is_outer {
-            Err(Diagnostic::new(Mistake::InsideWorker, at).into())
+            Err(Diagnostic::of_mistake(Mistake::InsideWorker, at).into())
         } else if at.text == "break" && !around.has_loop {
-            Err(Diagnostic::new(Mistake::StrayBreak, at).meaning(Some("stop")).into())
+            Err(Diagnostic::of_mistake(Mistake::StrayBreak, at).meaning(Some("stop")).into())
         } else {
             simple(&mut cursor, self.names)
         };
         let simple = self.findings.note(read)?;
         if let Some(line) = below.first() {
-            self.findings.add(Diagnostic::new(Mistake::BadIndent, line.cursor.peek()));
+            self.findings.add(Diagnostic::of_mistake(Mistake::BadIndent, line.cursor.peek()));
         }
         Some(Node { at, kind: Kind::Simple(simple) })
     }
@@ -208,9 +209,7 @@ fn is_keyword(word: &str) -> bool {
 
 /// Only a warning, because programs with such a worker have to keep their meaning.
 fn keyword_as_worker(name: Word) -> Diagnostic {
-    let mut warning = Diagnostic::shared(Problem::BadName { word: name.text.into() }, name);
-    warning.severity = Severity::Warning;
-    warning.because(Some(Habit::KeywordAsWorker))
+    Diagnostic::at(Habit::KeywordAsWorker, name).into_warning()
 }
 
 /// Offers the statements that can go here.
@@ -219,22 +218,22 @@ fn offer(cursor: &Cursor, around: Around, except: &[&str]) {
     STATEMENTS.into_iter().filter(fits).for_each(|word| cursor.complete_with(&[word]));
 }
 
-fn rounds(cursor: &mut Cursor) -> Result<u32, Failure> {
+fn rounds(cursor: &mut Cursor) -> Result<u32, ParseError> {
     cursor.complete_with(&["3"]);
     Ok(cursor.count_up_to(REPEAT_MAX)?)
 }
 
-fn colon(cursor: &mut Cursor) -> Result<(), Failure> {
+fn colon(cursor: &mut Cursor) -> Result<(), ParseError> {
     cursor.complete_with(&[":"]);
     let (next, end) = (cursor.peek_keyword(&STATEMENTS), cursor.end_of_last());
-    let missing = Diagnostic::new(Mistake::MissingColon, next);
+    let missing = Diagnostic::of_mistake(Mistake::MissingColon, next);
     Err(match next.text {
         // A parenthesis that's still here stands for a colon.
         word if is_colon(word) || spells(word, ")") && cursor.is_respelled() => {
             cursor.take();
             return Ok(());
         }
-        "if" => Diagnostic::new(Mistake::InlineBlock, next).into(),
+        "if" => Diagnostic::of_mistake(Mistake::InlineBlock, next).into(),
         word if word.is_empty() || STATEMENTS.contains(&word) => missing.with_fix(end, ":").into(),
         _ if is_colon(cursor.peek_second()) => cursor.stray_piece().into(),
         _ => missing.into(),

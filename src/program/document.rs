@@ -3,19 +3,11 @@
 use super::{
     code::Program,
     detect::is_program,
-    diagnostic::Diagnostic,
     format::format,
     parse::{Parsed, parse},
     pitfalls,
 };
-use crate::{
-    run::Run,
-    timeline::{
-        self, Severity,
-        ast::{FinalClaim, Goal},
-    },
-    verdict::missed_goal,
-};
+use crate::timeline::{self, Diagnostic, Severity};
 use std::borrow::Cow;
 
 /// A parsed timeline or program.
@@ -46,8 +38,7 @@ impl Document {
             return parse(text).into();
         }
         let parsed = timeline::parse(text);
-        let mut diagnostics: Vec<_> =
-            parsed.diagnostics.iter().cloned().map(Diagnostic::from).collect();
+        let mut diagnostics: Vec<_> = parsed.diagnostics.clone();
         if parsed.is_readable() {
             diagnostics.extend(pitfalls::timeline_pitfalls(&parsed));
             diagnostics.sort_by_key(|diagnostic| diagnostic.span.start);
@@ -70,20 +61,6 @@ impl Document {
     #[must_use]
     pub fn format(text: &str) -> String {
         if is_program(text) { format(text) } else { timeline::format(text) }
-    }
-
-    /// Whether the run of [`Self::timeline`] meets every expectation and every goal. A timeline that expects a goal to
-    /// be missed, as a counterexample does, only has to meet its expectations.
-    #[must_use]
-    pub fn passes(timeline: &timeline::Parsed, run: &Run) -> bool {
-        let is_expected = |goal: &Goal| {
-            let mut expects = timeline.timeline.expects.iter();
-            expects.any(|it| matches!(it.kind, FinalClaim::Value(store, row, value, _)
-                if (store, row) == (goal.store, goal.row) && !goal.comparison.holds(value, &timeline.timeline.cast)))
-        };
-        let is_met = |goal| missed_goal(goal, &timeline.timeline, &run.events).is_none();
-        run.all_passed()
-            && (timeline.goals().iter().any(is_expected) || timeline.goals().iter().all(is_met))
     }
 
     /// What to run: the timeline itself, or the program's workers [one after the other](Program::in_turn).

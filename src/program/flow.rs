@@ -4,13 +4,13 @@
 use super::{
     block::{Kind, Node},
     code::{Condition, Reply},
-    diagnostic::{Diagnostic, Findings},
-    mistake::Mistake,
+    findings::Findings,
     statement::Simple,
     unroll::Step,
 };
 use crate::timeline::{
     ast::{Action, AskKind, ReadHow, Span},
+    grammar::{Diagnostic, Mistake},
     words::Word,
 };
 
@@ -83,7 +83,8 @@ pub(super) fn check(steps: &[Step], findings: &mut Findings) {
         let maybe = rounds.fold(Maybe::default(), |all, (_, it)| all.or(*it));
         let found = match maybe.reached {
             true => mistake(node, maybe),
-            false => was_reached.then(|| Diagnostic::warning(Mistake::NeverRuns, node.at)),
+            false => was_reached
+                .then(|| Diagnostic::of_mistake(Mistake::NeverRuns, node.at).into_warning()),
         };
         found.into_iter().for_each(|it| findings.add(it));
         was_reached = maybe.reached;
@@ -120,13 +121,14 @@ fn mistake(Node { at, kind }: &Node, maybe: Maybe) -> Option<Diagnostic> {
         Kind::If { condition: Condition::Reply(reply), .. } => {
             (!maybe.can_be(*reply)).then(|| impossible(*reply, *at, maybe))
         }
-        Kind::If { .. } if !maybe.has_read => Some(Diagnostic::new(Mistake::NoRead, *at)),
+        Kind::If { .. } if !maybe.has_read => Some(Diagnostic::of_mistake(Mistake::NoRead, *at)),
         Kind::Simple(Simple::Do { action, .. }) if !maybe.has_written => match action {
-            Action::Retry(_) => Some(Diagnostic::new(Mistake::NoWrite, *at)),
+            Action::Retry(_) => Some(Diagnostic::of_mistake(Mistake::NoWrite, *at)),
             // Only a warning: where versions are compared, this writes a row that has none yet.
-            Action::Write(write) if write.from_read && !maybe.has_read => {
-                Some(Diagnostic::warning(Mistake::NoRead, Word { text: "from read", ..*at }))
-            }
+            Action::Write(write) if write.from_read && !maybe.has_read => Some(
+                Diagnostic::of_mistake(Mistake::NoRead, Word { text: "from read", ..*at })
+                    .into_warning(),
+            ),
             _ => None,
         },
         _ => None,
@@ -135,7 +137,7 @@ fn mistake(Node { at, kind }: &Node, maybe: Maybe) -> Option<Diagnostic> {
 
 fn impossible(reply: Reply, at: Word, maybe: Maybe) -> Diagnostic {
     if let (Reply::Denied, Some(acquire)) = (reply, maybe.acquire) {
-        return Diagnostic::new(Mistake::NeverDenied, at).with_fix(acquire, "try acquire");
+        return Diagnostic::of_mistake(Mistake::NeverDenied, at).with_fix(acquire, "try acquire");
     }
     let twin = match reply {
         Reply::Granted => Some((Reply::Accepted, "accepted")),
@@ -145,5 +147,5 @@ fn impossible(reply: Reply, at: Word, maybe: Maybe) -> Diagnostic {
         Reply::Unanswered => None,
     };
     let meant = twin.filter(|(twin, _)| maybe.can_be(*twin)).map(|(_, word)| word);
-    Diagnostic::new(Mistake::ImpossibleAnswer, at).meaning(meant)
+    Diagnostic::of_mistake(Mistake::ImpossibleAnswer, at).meaning(meant)
 }

@@ -1,12 +1,11 @@
 //! Sorts a program's lines by their indentation: those of the scene, and the block below each `worker` line.
 
 use super::{
-    diagnostic::{Diagnostic, Findings},
-    mistake::Mistake,
+    findings::Findings,
     statement::{STATEMENTS, of_timelines},
 };
 use crate::timeline::{
-    grammar::{CompletionRecorder, Cursor, SymbolTable},
+    grammar::{CompletionRecorder, Cursor, Diagnostic, Mistake, SymbolTable},
     is_newline,
     words::{GOALS, SourceLine, closest_match, find_keyword, is_invisible},
 };
@@ -82,7 +81,7 @@ pub(super) fn outline<'t>(
         if let Some(section) = sections.last_mut().filter(|_| is_open) {
             let order = line.indent.partial_cmp(&section.head.indent);
             if order.is_none() {
-                findings.add(Diagnostic::new(Mistake::MixedIndent, first));
+                findings.add(Diagnostic::of_mistake(Mistake::MixedIndent, first));
             }
             if order.is_none_or(Ordering::is_gt) {
                 names.mark_declared(first.text);
@@ -95,7 +94,7 @@ pub(super) fn outline<'t>(
             .filter(|_| find_keyword(first.text, &STATEMENTS).is_none());
         if meant != Some(first.text) {
             let mistake = of_timelines(first.text).unwrap_or(Mistake::OutsideWorker);
-            findings.add(Diagnostic::new(mistake, first).meaning(meant));
+            findings.add(Diagnostic::of_mistake(mistake, first).meaning(meant));
         }
         match meant {
             Some("worker") => {

@@ -3,9 +3,8 @@
 use super::{
     block::{Blocks, Team},
     code::{Program, Worker},
-    diagnostic::{Diagnostic, Findings},
+    findings::Findings,
     flow,
-    mistake::Mistake,
     outline::outline,
     pitfalls, punctuation,
     unroll::{Step, unroll},
@@ -15,7 +14,7 @@ use crate::timeline::{
     ast::Span,
     diagnostics::repairs_in_program,
     editor::complete_with_parser,
-    grammar::{CompletionRecorder, Cursor, Parser, size_error},
+    grammar::{CompletionRecorder, Cursor, Diagnostic, Mistake, Parser, size_error},
     limits::{LINES_MAX, TEXT_BYTES_MAX},
     words::{SourceLine, Word, lex, source_lines, spells},
 };
@@ -65,16 +64,16 @@ pub fn parse(text: &str) -> Parsed {
     let pieces = lex(text);
     let mut lines = source_lines(&pieces);
     // After a brace, each further line would have an error of its own.
-    let refusal = size_error(text, &lines).map(Diagnostic::from);
+    let refusal = size_error(text, &lines);
     if let Some(refusal) = refusal.or_else(|| punctuation::read_over(text, &mut lines)) {
         let scene = Parser::new(text).finish(pieces, &lines);
         return Parsed { diagnostics: vec![refusal], scene, program: None, depths: Vec::new() };
     }
     let Read { parser, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
     let scene = parser.finish(pieces, &lines);
-    scene.diagnostics.iter().for_each(|it| findings.add(it.clone().into()));
+    scene.diagnostics.iter().for_each(|it| findings.add(it.clone()));
     if teams.is_empty() && findings.errors == 0 {
-        findings.add(Diagnostic::new(Mistake::NoWorker, START));
+        findings.add(Diagnostic::of_mistake(Mistake::NoWorker, START));
     }
     // With a line left out, checking the paths would only mislead.
     let program = match findings.errors {
@@ -97,7 +96,7 @@ fn replace_with_repairs(scene: &timeline::Parsed, diagnostics: &mut [Diagnostic]
         if found.severity == Severity::Error
             && let Some(better) = better
         {
-            *found = better.into();
+            *found = better;
         }
     }
 }
@@ -161,7 +160,7 @@ fn compile(
     let mut bytes = scene.len();
     let mut statements = parsed.clone();
     for team in teams {
-        let too_long = || Diagnostic::new(Mistake::TooManySteps, team.keyword).into();
+        let too_long = || Diagnostic::of_mistake(Mistake::TooManySteps, team.keyword).into();
         let steps = findings.note(unroll(&team.block).ok_or_else(too_long))?;
         flow::check(&steps, findings);
         for step in &steps {
@@ -169,7 +168,7 @@ fn compile(
             bytes += line.len() * team.workers.len();
         }
         if let Some(problem) = too_long_to_run(bytes, scene.lines().count()) {
-            findings.add(Diagnostic::shared(problem, team.keyword));
+            findings.add(Diagnostic::at(problem, team.keyword));
             return None;
         }
         let code: Vec<_> = steps.iter().map(Step::instruction).collect();

@@ -1,10 +1,6 @@
 //! Warns where a text runs, but probably doesn't tell the story that its author had in mind.
 
-use super::{
-    code::{Condition, Instruction, Program},
-    diagnostic::Diagnostic,
-    mistake::Mistake,
-};
+use super::code::{Condition, Instruction, Program};
 use crate::{
     edit::{drag::handles, track::Track},
     ids::{ClientId, LockId, StoreId},
@@ -15,6 +11,7 @@ use crate::{
     timeline::{
         Drag, Parsed,
         ast::{Action, AskKind, Line, LockFault, Span, Statement, Timeline, Write},
+        grammar::{Diagnostic, Mistake},
         words::Word,
     },
     verdict::Impact,
@@ -42,9 +39,9 @@ pub fn timeline_pitfalls(parsed: &Parsed) -> Vec<Diagnostic> {
 
 /// The warnings about goals that nothing could change, such as one with a typo in its row.
 pub(super) fn unwritten_goals(parsed: &Parsed) -> impl Iterator<Item = Diagnostic> {
-    parsed.unwritten_goals().map(|goal| {
+    parsed.timeline.unwritten_goals().map(|goal| {
         let at = Word { text: goal.span.of(parsed.text()), span: goal.span, line: goal.line };
-        Diagnostic::warning(Mistake::UnwrittenGoal, at)
+        Diagnostic::of_mistake(Mistake::UnwrittenGoal, at).into_warning()
     })
 }
 
@@ -57,7 +54,11 @@ fn blind_write(parsed: &Parsed, writes: &[WriteLine]) -> Option<Diagnostic> {
         return None;
     }
     let word = Word { text: line.span.of(parsed.text()), span: line.span, line: line.number };
-    Some(with_from_read(Diagnostic::warning(Mistake::BlindWrite, word), parsed, &blind))
+    Some(with_from_read(
+        Diagnostic::of_mistake(Mistake::BlindWrite, word).into_warning(),
+        parsed,
+        &blind,
+    ))
 }
 
 /// The first `revoke` of a lock whose author has left out the lease, which has expired by then.
@@ -79,7 +80,7 @@ fn needless_revoke(parsed: &Parsed) -> Option<Diagnostic> {
         is_revoke(line) && expiry.at <= **start && !with_event.contains(&line.number)
     })?;
     let at = Word { text: "", span: line.span, line: line.number };
-    Some(Diagnostic::warning(Mistake::RevokeFreesNothing, at))
+    Some(Diagnostic::of_mistake(Mistake::RevokeFreesNothing, at).into_warning())
 }
 
 /// The first job whose watchdog is due and sends nothing, because its client doesn't even think that it has the lock.
@@ -110,7 +111,7 @@ fn idle_watchdog(parsed: &Parsed) -> Option<Diagnostic> {
     })?;
     let name = timeline.cast.client(client).to_string();
     let at = Word { text: &name, span: line.span, line: line.number };
-    Some(Diagnostic::warning(Mistake::WatchdogNeverRenews, at))
+    Some(Diagnostic::of_mistake(Mistake::WatchdogNeverRenews, at).into_warning())
 }
 
 /// Whether a client has asked for a lock by this time, and not released it since.
@@ -137,7 +138,7 @@ fn pointless_drag(parsed: &Parsed) -> Option<Diagnostic> {
     let has_lesson =
         handle.is_some_and(|handle| Track::of(parsed, &run, &handle).is_worth_dragging());
     let at = Word { text: span.of(parsed.text()), span, line: parsed.line_of(span.start) };
-    (!has_lesson).then(|| Diagnostic::warning(Mistake::DragChangesNothing, at))
+    (!has_lesson).then(|| Diagnostic::of_mistake(Mistake::DragChangesNothing, at).into_warning())
 }
 
 /// The warning about a program.
@@ -223,13 +224,17 @@ fn about_writes(parsed: &Parsed, writes: &[WriteLine], sums: &[WriteLine]) -> Op
         let at = after_reads.first().unwrap_or(&first).line;
         let name = parsed.timeline.cast.store(store).to_string();
         let word = Word { text: &name, span: at.span, line: at.number };
-        let warning = Diagnostic::warning(Mistake::NoVersionSent, word);
+        let warning = Diagnostic::of_mistake(Mistake::NoVersionSent, word).into_warning();
         Some(with_from_read(warning, parsed, &after_reads))
     });
     let atomic = || {
         let line = sums.first()?.line;
         let word = Word { text: line.span.of(parsed.text()), span: line.span, line: line.number };
-        Some(with_from_read(Diagnostic::warning(Mistake::ReadNotUsed, word), parsed, sums))
+        Some(with_from_read(
+            Diagnostic::of_mistake(Mistake::ReadNotUsed, word).into_warning(),
+            parsed,
+            sums,
+        ))
     };
     unchecked.or_else(atomic)
 }
@@ -255,7 +260,7 @@ fn harmless_failover(parsed: &Parsed) -> Option<Diagnostic> {
     let line = parsed.timeline.lines.iter().find(|line| Some(line.number) == event.line)?;
     let enough = Ms((age.0 / 1_000 + 1) * 1_000);
     let word = Word { text: &enough.to_string(), span: line.span, line: line.number };
-    let warning = Diagnostic::warning(Mistake::FailoverLosesNothing, word);
+    let warning = Diagnostic::of_mistake(Mistake::FailoverLosesNothing, word).into_warning();
     let meant = format!("{} failover losing {enough}", parsed.timeline.cast.lock(lock));
     Some(warning.meaning((enough <= Ms::MAX).then_some(&meant)))
 }

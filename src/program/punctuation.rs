@@ -1,11 +1,9 @@
 //! Reads over the punctuation that programmers type out of habit: `acquire();`, `if (granted)`, `worker A and B:`, and a
 //! code fence. The formatter leaves it out.
 
-use super::{
-    detect::is_colon, diagnostic::Diagnostic, habit::Habit, outline::OUTER, statement::STATEMENTS,
-};
+use super::{detect::is_colon, outline::OUTER, statement::STATEMENTS};
 use crate::timeline::{
-    Piece, PieceKind, Problem,
+    Diagnostic, Habit, Piece, PieceKind,
     ast::Span,
     words::{SourceLine, Word, find_keyword, spells},
 };
@@ -24,8 +22,7 @@ pub(super) fn read_over(text: &str, lines: &mut [SourceLine]) -> Option<Diagnost
         let found = if spells(word(text, line, 0), "worker") { names(text, line) } else { None };
         if let Some((span, habit)) = signs(text, line).or(found).filter(|_| error.is_none()) {
             let at = Word { text: span.of(text), span, line: number };
-            let leftover = Diagnostic::shared(Problem::Leftover { text: at.text.into() }, at);
-            error = Some(leftover.because(Some(habit)));
+            error = Some(Diagnostic::at(habit, at));
         }
     }
     error

@@ -3,10 +3,7 @@
 use super::{
     code::{Condition, Reply},
     detect::is_colon,
-    diagnostic::{Diagnostic, Failure},
-    habit::Habit,
-    limits::RENEWALS_MAX,
-    mistake::Mistake,
+    habit::{habit_of_line, habit_of_write},
 };
 use crate::{
     ids::{ClientId, LockId},
@@ -14,7 +11,11 @@ use crate::{
     timeline::{
         PieceKind, Problem,
         ast::{Action, Job, Span, Statement},
-        grammar::{ACTIONS, Cursor, SymbolTable, action_parser, parse_comparison, parse_lock_name},
+        grammar::{
+            ACTIONS, Cursor, Diagnostic, Mistake, ParseError, SymbolTable, action_parser,
+            parse_comparison, parse_lock_name,
+        },
+        limits::RENEWALS_MAX,
         words::{
             Word, closest_match, find_keyword, first_char, fold, is_claim, is_ordinal, spells,
         },
@@ -48,18 +49,18 @@ pub(super) enum Simple {
 }
 
 /// Parses the rest of the line.
-pub(super) fn simple(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Failure> {
+pub(super) fn simple(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, ParseError> {
     let first = cursor.peek_keyword(&STATEMENTS);
     if !STATEMENTS.contains(&first.text) {
         return Err(no_statement(*cursor, names));
     }
     if matches!(first.text, "check" | "renew") && names.is_keyword(cursor.peek_second(), &["then"])
     {
-        return Err(Diagnostic::new(Mistake::ThenWrite, first).into());
+        return Err(Diagnostic::of_mistake(Mistake::ThenWrite, first).into());
     }
-    if let Some(habit) = Habit::of_write(*cursor, names).filter(|_| first.text == "write") {
+    if let Some(habit) = habit_of_write(*cursor, names).filter(|_| first.text == "write") {
         let name = cursor.after_name().peek();
-        return Err(Diagnostic::shared(Problem::WrongQuotes, name).because(Some(habit)).into());
+        return Err(Diagnostic::at(habit, name).into());
     }
     let simple = if cursor.eat("stop") {
         Simple::Stop
@@ -76,7 +77,7 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Sim
         while !cursor.at_end() {
             cursor.take();
         }
-        let expectation = Diagnostic::new(Mistake::ExpectationInProgram, rest);
+        let expectation = Diagnostic::of_mistake(Mistake::ExpectationInProgram, rest);
         return Err(expectation.with_fix(end.to(cursor.end_of_last()), "").into());
     }
     cursor.expect_end()?;
@@ -84,7 +85,7 @@ pub(super) fn simple(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Sim
 }
 
 /// A request or a job, as timelines have it.
-fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Failure> {
+fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, ParseError> {
     let first = cursor.peek().span;
     let tries = cursor.eat("try");
     if tries && !spells(cursor.peek().text, "acquire") {
@@ -96,7 +97,7 @@ fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Failu
     let read = action_parser(verb).map(|read| read(cursor, names, word, ClientId(0)));
     // The other statements are those with a block.
     let Some(Statement::Do(_, action)) = read.transpose()? else {
-        return Err(Diagnostic::new(Mistake::InlineBlock, word).into());
+        return Err(Diagnostic::of_mistake(Mistake::InlineBlock, word).into());
     };
     if let Action::Work(Job { renewing: Some(every), lock: Some(lock), .. }) = action
         && let lease = names.locks[lock.index()].lease.value
@@ -104,7 +105,7 @@ fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Failu
         && every.value.0.saturating_mul(RENEWALS_MAX) < lease.0
     {
         let at = Word { span: every.span, ..word };
-        return Err(Diagnostic::new(Mistake::TooManyRenewals, at).into());
+        return Err(Diagnostic::of_mistake(Mistake::TooManyRenewals, at).into());
     }
     // Formatted, so that equal statements have equal texts.
     Ok(Simple::Do {
@@ -129,7 +130,7 @@ pub(super) fn of_timelines(word: &str) -> Option<Mistake> {
     }
 }
 
-fn no_statement(cursor: Cursor, names: &SymbolTable) -> Failure {
+fn no_statement(cursor: Cursor, names: &SymbolTable) -> ParseError {
     if cursor.at_punctuation() {
         return cursor.stray_piece().into();
     }
@@ -138,14 +139,15 @@ fn no_statement(cursor: Cursor, names: &SymbolTable) -> Failure {
         find_keyword(second.text, &STATEMENTS).or(find_keyword(second.text, &ACTIONS)).is_some();
     let known = STATEMENTS.join(", ");
     let unknown = Problem::UnknownAction { word: first.text.into(), known: known.as_str().into() };
-    let unknown = Diagnostic::shared(unknown, first);
-    let habit = Habit::of_line(cursor);
+    let unknown = Diagnostic::at(unknown, first);
     let mistake = match of_timelines(first.text) {
         Some(mistake) => mistake,
         None if find_keyword(first.text, &TRIES).is_some() => {
             return unknown.meaning(Some("try acquire")).into();
         }
-        None if !goes_on && habit.is_some() => return unknown.because(habit).into(),
+        None if !goes_on && let Some(habit) = habit_of_line(cursor) => {
+            return Diagnostic::at(habit, first).into();
+        }
         None if goes_on
             && (names.is_client(first.text)
                 || first.text == "await"
@@ -155,7 +157,7 @@ fn no_statement(cursor: Cursor, names: &SymbolTable) -> Failure {
         }
         None => return cursor.unknown_action(&STATEMENTS, &known).into(),
     };
-    let found = Diagnostic::new(mistake, first);
+    let found = Diagnostic::of_mistake(mistake, first);
     match goes_on {
         true => found.with_fix(Span { end: second.span.start, ..first.span }, "").into(),
         false => found.into(),
@@ -163,7 +165,7 @@ fn no_statement(cursor: Cursor, names: &SymbolTable) -> Failure {
 }
 
 /// Parses what follows `if`.
-pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, Failure> {
+pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, ParseError> {
     cursor.complete_with(&CONDITIONS);
     let word = cursor.accept(cursor.peek_keyword(&CONDITIONS));
     let condition = match word.text {
@@ -176,13 +178,13 @@ pub(super) fn condition(cursor: &mut Cursor) -> Result<Condition, Failure> {
         "value" => Condition::Value(parse_comparison(cursor)?),
         text => {
             let word = Word { text: if is_colon(text) { "" } else { text }, ..word };
-            let unknown = Diagnostic::new(Mistake::UnknownCondition, word);
+            let unknown = Diagnostic::of_mistake(Mistake::UnknownCondition, word);
             return Err(unknown.meaning(closest_match(text, &CONDITIONS)).into());
         }
     };
     let next = cursor.peek_keyword(&STATEMENTS);
     if cursor.kind() == Some(PieceKind::Word) && !STATEMENTS.contains(&next.text) {
-        return Err(Diagnostic::new(Mistake::UnknownCondition, next).into());
+        return Err(Diagnostic::of_mistake(Mistake::UnknownCondition, next).into());
     }
     Ok(condition)
 }

@@ -3,12 +3,14 @@
 use super::{
     block::{Kind, Node},
     code::{Instruction, Op},
-    limits::INSTRUCTIONS_MAX,
     statement::Simple,
 };
 use crate::{
     ids::ClientId,
-    timeline::ast::{Action, Line, Span, Statement, When},
+    timeline::{
+        ast::{Action, Line, Span, Statement, When},
+        limits::INSTRUCTIONS_MAX,
+    },
 };
 
 /// An instruction before its text is copied, which is only worth it within the limits.

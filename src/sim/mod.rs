@@ -26,22 +26,27 @@ mod step;
 mod trace;
 mod write;
 
-pub use crate::compat::sim::*;
-pub use ask::LockRequest;
 pub(crate) use line_runner::LineRunner;
-pub use moment::Moment;
 pub(crate) use parts::{ClientPart, LockPart, StorePart, TaskRunner};
-pub use pending::Task;
-pub use record::{Cause, LineFacts, Recorder};
-pub use request::Request;
-pub use simulation::{EVENTS_MAX, Simulation};
-pub use spans::{JobSpan, LeaseSpan, MessageSpan, PauseSpan, Spans};
-pub use state::{Missed, State};
-pub use trace::{Change, Event, EventId, EventKind, Place};
+pub use trace::{Event, EventId};
+
+#[doc(hidden)]
+pub use {
+    ask::LockRequest,
+    moment::Moment,
+    pending::Task,
+    record::{Cause, LineFacts, Recorder},
+    request::Request,
+    simulation::{EVENTS_MAX, Simulation},
+    spans::{JobSpan, LeaseSpan, MessageSpan, PauseSpan, Spans},
+    state::{Missed, State},
+    trace::{Change, EventKind, Place},
+};
 
 use crate::{store::FencedStore, time::Ms, timeline::ast::Timeline};
 
 /// What happened in a simulation, from start to end.
+#[doc(hidden)]
 pub struct Trace {
     /// All events, in order.
     pub events: Vec<Event>,
@@ -57,6 +62,7 @@ pub struct Trace {
 }
 
 /// Runs a timeline from start to end.
+#[doc(hidden)]
 #[must_use]
 pub fn simulate(timeline: &Timeline) -> Trace {
     let mut simulation = Simulation::new(timeline, record::Log::new(timeline));

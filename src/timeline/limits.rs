@@ -1,4 +1,4 @@
-//! The maximum size of a timeline. Beyond a limit, there's a diagnostic instead of a slow page.
+//! The maximum size of a timeline or a program. Beyond a limit, there's a diagnostic instead of a slow page.
 
 /// Bytes of text.
 pub const TEXT_BYTES_MAX: usize = 1 << 20;
@@ -10,3 +10,14 @@ pub const NAME_CHARS_MAX: usize = 64;
 pub const NAMES_MAX: usize = 256;
 /// Errors, and warnings. After this many errors, the rest of the text isn't parsed.
 pub const DIAGNOSTICS_MAX: usize = 100;
+
+/// A program's workers, in all blocks together.
+pub const WORKERS_MAX: usize = 8;
+/// Levels of `if`, `else` and `repeat` inside each other.
+pub const NESTING_MAX: usize = 8;
+/// Rounds of one `repeat`.
+pub const REPEAT_MAX: u32 = 20;
+/// Instructions of one worker, with its loops unrolled.
+pub const INSTRUCTIONS_MAX: usize = 200;
+/// How often a job may renew within the length of one lease.
+pub const RENEWALS_MAX: u32 = 1_000;

@@ -71,12 +71,14 @@ pub enum Actual {
 
 /// One expectation and its result.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Checked {
     /// The line of the text, from 0.
     pub line: u32,
     /// Its position in the text.
     pub span: Span,
     /// What was expected.
+    #[cfg_attr(feature = "serde", serde(skip))]
     pub expected: Expected,
     /// It was met.
     pub passed: bool,

@@ -1,40 +1,68 @@
-//! Checks a goal (`always Stock >= 0`) against a trace.
+//! Checks a timeline's goals (`always Stock >= 0`) against a trace.
 
 use crate::{
     ids::Value,
     sim::{Change, Event, EventId},
     time::Ms,
-    timeline::ast::{Goal, Timeline},
+    timeline::ast::{FinalClaim, Goal, Timeline},
 };
 
-/// When the goal was missed, and what its row held. For a `finally` goal, that's when the row got
-/// its last value.
-pub(crate) fn missed_goal(
-    goal: &Goal,
-    timeline: &Timeline,
-    events: &[Event],
-) -> Option<(Ms, Option<Value>)> {
+/// A goal that a run doesn't meet.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MissedGoal {
+    /// The goal.
+    pub goal: Goal,
+    /// What its row held instead.
+    pub value: Option<Value>,
+    /// When the row got that value.
+    pub at: Ms,
+    /// The event that wrote that value. `None` if the row has always been empty.
+    pub event: Option<EventId>,
+    /// An `expect` line asks for a value that misses the goal, as in a counterexample.
+    pub is_expected: bool,
+}
+
+/// The goals that these events miss, in text order. A run that was `cut` has no end at which to check `finally`.
+pub(crate) fn missed_goals(timeline: &Timeline, events: &[Event], cut: bool) -> Vec<MissedGoal> {
+    let checked = timeline.goals.iter().filter(|goal| goal.always || !cut);
+    checked.filter_map(|goal| check_goal(goal, timeline, events)).collect()
+}
+
+fn check_goal(goal: &Goal, timeline: &Timeline, events: &[Event]) -> Option<MissedGoal> {
     let holds = |value| goal.comparison.holds(value, &timeline.cast);
-    let data = &timeline.stores.get(goal.store.index())?.data;
-    let (mut since, mut value) = (Ms::ZERO, data.iter().find(|it| it.0 == goal.row).map(|it| it.1));
+    let first_rows = &timeline.stores.get(goal.store.index())?.data;
+    let mut value = first_rows.iter().find(|(row, _)| *row == goal.row).map(|(_, value)| *value);
+    // A row's first value is set up by an event, too.
+    let mut last_change = events
+        .iter()
+        .take_while(|event| event.at == Ms::ZERO)
+        .find(|event| value_after(goal, event) == Some(value));
     for event in events {
         if goal.always && !holds(value) {
             break;
         }
         if let Some(new) = value_after(goal, event).filter(|new| *new != value) {
-            (since, value) = (event.at, new);
+            value = new;
+            last_change = Some(event);
         }
     }
-    (!holds(value)).then_some((since, value))
-}
+    if holds(value) {
+        return None;
+    }
 
-/// The event that gave the goal's row this value at this time.
-pub(super) fn blamed(
-    goal: &Goal,
-    (at, value): (Ms, Option<Value>),
-    events: &[Event],
-) -> Option<EventId> {
-    events.iter().find(|it| it.at == at && value_after(goal, it) == Some(value)).map(|it| it.id)
+    let is_expected = timeline.expects.iter().any(|expect| match expect.kind {
+        FinalClaim::Value(store, row, expected, _) => {
+            store == goal.store && row == goal.row && !holds(expected)
+        }
+        _ => false,
+    });
+    Some(MissedGoal {
+        goal: goal.clone(),
+        value,
+        at: last_change.map_or(Ms::ZERO, |event| event.at),
+        event: last_change.map(|event| event.id),
+        is_expected,
+    })
 }
 
 /// What the goal's row holds after the event, if the event touches it.

@@ -1,140 +1,102 @@
-//! The headline of a run: its outcome, and what [`Outcome`] has no variant for.
+//! The headline of a run: its outcome, with the details that a sentence about it needs.
 
 use super::{
-    Impact, Outage, Outcome, Property, Starved, Verdict, Wait, deadlock, goals, missed_goal,
-    outage, starved, uses_lock, worst,
+    Impact, MissedGoal, Outage, Outcome, Property, Starved, Verdict, Wait, deadlock, outage,
+    starved, uses_lock, worst,
 };
 use crate::{
-    ids::Value,
     sim::{Event, EventId},
-    timeline::{
-        ast::{Goal, Timeline},
-        grammar::Misspelling,
-    },
+    timeline::ast::{Misspelling, Timeline},
 };
 
-/// What to tell first about a run. Beyond its [`Outcome`], it knows of goals, deadlocks, clients
-/// that never get a lock, and runs that were cut short.
-/// [`wording::headline`](crate::wording::headline) puts it into words.
+/// A run's [`Outcome`] in detail, for [`wording::headline`](crate::wording::headline).
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Headline {
-    /// The run's outcome, which knows nothing of goals.
+    /// The run's outcome.
     pub outcome: Outcome,
     /// The events to blame. Empty if nothing went wrong, or if it's about something that never
     /// happened, such as an answer or the end of a job.
     pub events: Vec<EventId>,
     /// The run was cut short, so something worse may follow.
     pub cut: bool,
-    pub(crate) detail: Detail,
-    /// A long wait for a stuck lock. It changes only the sentence, and not the kind or the impact.
+    pub(crate) detail: Option<Detail>,
+    pub(crate) uses_lock: bool,
+    /// A long wait for a stuck lock, which is told before the outcome.
     pub(crate) outage: Option<Outage>,
 }
 
-/// What a headline is about.
+/// What a sentence can say beyond the outcome's own fields.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Detail {
-    /// The outcome says it all.
-    Outcome {
-        uses_lock: bool,
-    },
-    /// A missed goal, and what its row held.
-    Goal(Goal, Option<Value>),
+    Goal(MissedGoal),
     Deadlock(Vec<Wait>),
     Starved(Starved),
     /// An operation took effect this many times, which is more than twice.
     Repeated(usize),
-    /// The run has ended well, but perhaps only because of this name.
     Misspelt(Misspelling),
 }
 
 impl Headline {
     pub(crate) fn new(
-        (timeline, goals): (&Timeline, &[Goal]),
+        timeline: &Timeline,
         events: &[Event],
         verdicts: &[Verdict],
+        missed_goals: &[MissedGoal],
         outcome: Outcome,
         cut: bool,
     ) -> Self {
-        // A run that was cut short has no end at which to check `finally`.
-        let mut goals = goals.iter().filter(|goal| goal.always || !cut);
-        let missed = goals.find_map(|goal| Some((goal, missed_goal(goal, timeline, events)?)));
-        let is_stuck = matches!(outcome, Outcome::StuckLock { .. });
-        let (blamed, detail) = if let Some((goal, missed)) = missed {
-            let blamed = goals::blamed(goal, missed, events);
-            (blamed.as_slice().to_vec(), Detail::Goal(goal.clone(), missed.1))
-        } else if is_stuck && let Some(waits) = deadlock(timeline, events) {
-            (waits.iter().map(|wait| wait.event).collect(), Detail::Deadlock(waits))
-        } else if is_stuck && let Some(starved) = starved(timeline, events) {
-            (vec![starved.wait.event], Detail::Starved(starved))
-        } else {
-            let blamed = worst::blamed(outcome, events, verdicts).unwrap_or_default();
-            let detail = match times_applied(outcome, blamed, verdicts) {
-                0..=2 => Detail::Outcome { uses_lock: uses_lock(events) },
-                times => Detail::Repeated(times),
-            };
-            (blamed.to_vec(), detail)
+        let blamed = worst::blamed(outcome, events, verdicts).unwrap_or_default();
+        let detail = match outcome {
+            Outcome::GoalMissed { .. } => missed_goals.first().cloned().map(Detail::Goal),
+            Outcome::Deadlock { .. } => deadlock(timeline, events).map(Detail::Deadlock),
+            Outcome::Starved { .. } | Outcome::StuckLock { .. } => {
+                starved(timeline, events).map(Detail::Starved)
+            }
+            Outcome::Doubled { .. } => {
+                let times = times_applied(blamed, verdicts);
+                (times > 2).then_some(Detail::Repeated(times))
+            }
+            Outcome::MisspeltName => timeline.misspelling.clone().map(Detail::Misspelt),
+            _ => None,
+        };
+        let blamed = match &detail {
+            Some(Detail::Goal(missed)) => missed.event.into_iter().collect(),
+            Some(Detail::Deadlock(waits)) => waits.iter().map(|wait| wait.event).collect(),
+            Some(Detail::Starved(starved)) => vec![starved.wait.event],
+            Some(Detail::Repeated(_) | Detail::Misspelt(_)) | None => blamed.to_vec(),
         };
 
-        // Harm and deadlocks matter more than a wait that has ended.
-        let is_worse = outcome.impact() == Impact::Harm
-            || matches!(detail, Detail::Goal(..) | Detail::Deadlock(_));
-        let outage = if is_worse { None } else { outage::longest(timeline, events) };
-        Self { outcome, events: blamed, cut, detail, outage }
-    }
-
-    /// Withholds a good ending, since a misspelt name tells another story than the author meant.
-    pub(crate) fn despite(self, misspelling: Option<&Misspelling>) -> Self {
-        match (self.impact(), misspelling) {
-            (Impact::Fine | Impact::Blocked, Some(name)) => Self {
-                detail: Detail::Misspelt(name.clone()),
-                events: Vec::new(),
-                outage: None,
-                ..self
-            },
-            _ => self,
-        }
+        // These matter more than a wait that has ended.
+        let outranks_outage = outcome.impact() == Impact::Harm
+            || matches!(outcome, Outcome::Deadlock { .. } | Outcome::MisspeltName);
+        let outage = if outranks_outage { None } else { outage::longest(timeline, events) };
+        Self { outcome, events: blamed, cut, detail, uses_lock: uses_lock(events), outage }
     }
 
     /// Whether its sentence tells of a lock that was stuck for more than a minute, and then recovered.
+    #[doc(hidden)]
     #[must_use]
     pub fn has_outage(&self) -> bool {
         self.outage.is_some()
     }
 
-    /// How bad it is.
+    /// How bad its outcome is.
     #[must_use]
     pub fn impact(&self) -> Impact {
-        match self.detail {
-            Detail::Goal(..) => Impact::Harm,
-            Detail::Misspelt(_) => Impact::Nothing,
-            Detail::Outcome { .. }
-            | Detail::Deadlock(_)
-            | Detail::Starved(_)
-            | Detail::Repeated(_) => self.outcome.impact(),
-        }
+        self.outcome.impact()
     }
 
-    /// Its kind as a word, as in JSON: `goal-missed`, `deadlock`, `starved`, `cut-short`, `misspelt-name`, or what
-    /// [`Outcome::as_text`] says. Later releases may add words.
+    /// The kind of its outcome as a word, as in JSON.
     #[must_use]
     pub fn as_text(&self) -> &'static str {
-        match self.detail {
-            Detail::Goal(..) => "goal-missed",
-            Detail::Deadlock(_) => "deadlock",
-            Detail::Misspelt(_) => "misspelt-name",
-            Detail::Starved(Starved { stuck: None, .. }) => "starved",
-            Detail::Outcome { .. } if self.outcome == Outcome::CUT_SHORT => "cut-short",
-            Detail::Outcome { .. } | Detail::Starved(_) | Detail::Repeated(_) => {
-                self.outcome.as_text()
-            }
-        }
+        self.outcome.as_text()
     }
 }
 
-/// For a doubled outcome, how many times its operation took effect. 0 for other outcomes.
-fn times_applied(outcome: Outcome, blamed: &[EventId], verdicts: &[Verdict]) -> usize {
-    let (Outcome::Doubled { .. }, Some(&first)) = (outcome, blamed.first()) else { return 0 };
+/// How many times the operation of these events took effect.
+fn times_applied(blamed: &[EventId], verdicts: &[Verdict]) -> usize {
+    let Some(&first) = blamed.first() else { return 0 };
     let doubled = verdicts.iter().filter(|verdict| verdict.property == Property::EffectDoubled);
     // Violations are in order of time, so this list stays sorted.
     let mut applied = vec![first];

@@ -20,16 +20,23 @@ mod writes;
 
 pub use crate::timeline::ast::Property;
 pub(crate) use design::uses_lock;
-pub use expectation::{Actual, Checked, Expected, check_expectations};
-pub(crate) use goals::missed_goal;
+pub use expectation::Checked;
+pub(crate) use goals::missed_goals;
 pub(crate) use headline::Detail;
 pub use headline::Headline;
 pub(crate) use outage::{Outage, OutageCause};
 pub use outcome::{Impact, Outcome};
-pub use path::{Step, path};
 pub(crate) use waits::{Starved, Stuck, Wait, deadlock, starved};
 pub(crate) use watch::{Forgets, Seen, Watch, locks_out};
 pub(crate) use worst::job_twice;
+
+#[doc(hidden)]
+pub use {
+    expectation::{Actual, Expected, check_expectations},
+    goals::MissedGoal,
+    path::{Step, path},
+    worst::loses_by_repeating,
+};
 
 use crate::{
     ids::LockId,
@@ -91,6 +98,7 @@ fn whole(of: &Whole, lock: LockId) -> LockId {
 }
 
 /// Checks a trace for every property, in the order of [`Property::ALL`].
+#[doc(hidden)]
 #[must_use]
 pub fn judge(timeline: &Timeline, events: &[Event]) -> Vec<Verdict> {
     let locks = (0..).map(LockId).take(timeline.locks.len());

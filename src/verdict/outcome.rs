@@ -1,7 +1,7 @@
-//! The outcome of a run: what its headline says. Flip points are where it changes.
+//! The outcome of a run: the worst thing that happened. Flip points are where it changes.
 
 use crate::{
-    ids::{ClientId, LockId, StoreId, TaskId},
+    ids::{ClientId, LockId, RowId, StoreId, TaskId, Value},
     timeline::ast::ReasonKind,
     word::words,
 };
@@ -15,6 +15,17 @@ use crate::{
     serde(rename_all = "kebab-case", rename_all_fields = "camelCase", tag = "kind")
 )]
 pub enum Outcome {
+    /// An `always` or `finally` line wasn't met. If several weren't, it's the first.
+    GoalMissed {
+        /// The goal's line, from 0.
+        line: u32,
+        /// The store that it's about.
+        store: StoreId,
+        /// The row that it's about.
+        row: RowId,
+        /// What the row held instead.
+        value: Option<Value>,
+    },
     /// An acknowledged write was overwritten by an older one, or by one made from an older read.
     Overwritten {
         /// The client that overwrote it.
@@ -121,6 +132,15 @@ pub enum Outcome {
         /// The client that held it.
         holder: ClientId,
     },
+    /// Clients waited for each other's locks, even if an expiring lease ended that.
+    Deadlock {
+        /// One of the waiting clients.
+        client: ClientId,
+        /// The lock that it waited for.
+        lock: LockId,
+        /// The client that held that lock.
+        holder: ClientId,
+    },
     /// A store accepted a write that no valid lease covered, but no write was lost.
     LetIn {
         /// The client that wrote.
@@ -156,8 +176,14 @@ pub enum Outcome {
         /// The store.
         store: StoreId,
     },
-    /// A client waited for a lock in vain: its holder had crashed, a release had failed, clients
-    /// were in a deadlock, or its turn never came. [`Headline`](super::Headline) says which.
+    /// A client queued or asked more than once, and never got the lock.
+    Starved {
+        /// The client that asked for the lock.
+        client: ClientId,
+        /// The lock.
+        lock: LockId,
+    },
+    /// A client never got a lock, because its holder had crashed or a release had failed.
     StuckLock {
         /// The client that asked for the lock.
         client: ClientId,
@@ -197,7 +223,7 @@ pub enum Outcome {
         /// The lease expired. Otherwise, somebody or something else ended it.
         expired: bool,
     },
-    /// Somebody started a job with a name, and nobody finished it. Also [`Self::CUT_SHORT`].
+    /// Somebody started a job with a name, and nobody finished it.
     JobUnfinished {
         /// The job.
         task: TaskId,
@@ -209,6 +235,10 @@ pub enum Outcome {
         /// The client that was granted it then.
         second: ClientId,
     },
+    /// The run reached the limit on events before anything went wrong.
+    CutShort,
+    /// The run ended well, but a name looks misspelt, which may have removed the accident.
+    MisspeltName,
     /// Nothing went wrong, and something was written.
     InOrder,
     /// Nothing went wrong, and jobs were done, but nothing was written.
@@ -232,26 +262,24 @@ words! {
     Blocked = "blocked",
     /// Nothing went wrong.
     Fine = "fine",
-    /// Nothing was written, so there's nothing to judge.
+    /// There's nothing to judge: nothing was written, or a name is in doubt.
     Nothing = "nothing",
 }
 
 impl Outcome {
-    /// The run was cut short before anything went wrong. What's unfinished is the run itself, so
-    /// this task has no name in any cast.
-    pub const CUT_SHORT: Self = Self::JobUnfinished { task: TaskId(u32::MAX) };
-
     /// The outcome if the events are only the start of a run. They can't show that all is well, or
     /// that something never happens.
-    pub(crate) fn cut_short(self) -> Self {
+    pub(super) fn cut_short(self) -> Self {
         match self {
             Self::NeverArrived { .. }
             | Self::Unconfirmed { .. }
+            | Self::Deadlock { .. }
+            | Self::Starved { .. }
             | Self::StuckLock { .. }
             | Self::JobOutlasted { expired: false, .. }
-            | Self::JobUnfinished { .. } => Self::CUT_SHORT,
+            | Self::JobUnfinished { .. } => Self::CutShort,
             _ if matches!(self.impact(), Impact::Harm | Impact::Risk) => self,
-            _ => Self::CUT_SHORT,
+            _ => Self::CutShort,
         }
     }
 
@@ -259,6 +287,7 @@ impl Outcome {
     #[must_use]
     pub fn as_text(self) -> &'static str {
         match self {
+            Self::GoalMissed { .. } => "goal-missed",
             Self::Overwritten { .. } => "overwritten",
             Self::Dropped { .. } => "dropped",
             Self::WrongReplay { .. } => "wrong-replay",
@@ -272,11 +301,13 @@ impl Outcome {
             Self::LockedOut { .. } => "locked-out",
             Self::NoTokenLeft { .. } => "no-token-left",
             Self::ForeignRelease { .. } => "foreign-release",
+            Self::Deadlock { .. } => "deadlock",
             Self::LetIn { .. } => "let-in",
             Self::TokensRegressed { .. } => "tokens-regressed",
             Self::GrantOrderBroken { .. } => "grant-order-broken",
             Self::NeverArrived { .. } => "never-arrived",
             Self::Unconfirmed { .. } => "unconfirmed",
+            Self::Starved { .. } => "starved",
             Self::StuckLock { .. } => "stuck-lock",
             Self::LateRefused { .. } => "late-refused",
             Self::CopyRefused { .. } => "copy-refused",
@@ -284,6 +315,8 @@ impl Outcome {
             Self::JobOutlasted { .. } => "job-outlasted",
             Self::JobUnfinished { .. } => "job-unfinished",
             Self::TwoBelieve { .. } => "two-believe",
+            Self::CutShort => "cut-short",
+            Self::MisspeltName => "misspelt-name",
             Self::InOrder => "in-order",
             Self::JobsInOrder => "jobs-in-order",
             Self::NoWrites => "no-writes",
@@ -294,7 +327,8 @@ impl Outcome {
     #[must_use]
     pub fn impact(self) -> Impact {
         match self {
-            Self::Overwritten { .. }
+            Self::GoalMissed { .. }
+            | Self::Overwritten { .. }
             | Self::Dropped { .. }
             | Self::WrongReplay { .. }
             | Self::LostInRestore { .. }
@@ -312,15 +346,18 @@ impl Outcome {
             | Self::GrantOrderBroken { .. }
             | Self::NeverArrived { .. }
             | Self::Unconfirmed { .. }
+            | Self::Deadlock { .. }
+            | Self::Starved { .. }
             | Self::StuckLock { .. }
             | Self::JobOutlasted { .. }
             | Self::JobUnfinished { .. }
-            | Self::TwoBelieve { .. } => Impact::Risk,
+            | Self::TwoBelieve { .. }
+            | Self::CutShort => Impact::Risk,
             Self::LateRefused { .. } | Self::CopyRefused { .. } | Self::GaveUp { .. } => {
                 Impact::Blocked
             }
             Self::InOrder | Self::JobsInOrder => Impact::Fine,
-            Self::NoWrites => Impact::Nothing,
+            Self::MisspeltName | Self::NoWrites => Impact::Nothing,
         }
     }
 }

@@ -20,18 +20,21 @@ pub(crate) struct Wait {
     pub(crate) event: EventId,
 }
 
-impl Wait {
-    /// The nearest outcome.
-    pub(super) fn outcome(self) -> Outcome {
-        Outcome::StuckLock { client: self.client, lock: self.lock, holder: self.holder }
-    }
-}
-
 /// A client that never gets a lock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Starved {
     pub(crate) wait: Wait,
     pub(crate) stuck: Option<Stuck>,
+}
+
+impl Starved {
+    pub(super) fn outcome(self) -> Outcome {
+        let Wait { client, lock, holder, .. } = self.wait;
+        match self.stuck {
+            Some(_) => Outcome::StuckLock { client, lock, holder },
+            None => Outcome::Starved { client, lock },
+        }
+    }
 }
 
 /// Why a lock stays with a holder that has no use for it.

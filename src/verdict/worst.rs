@@ -1,35 +1,53 @@
 //! Finds the outcome of a run: the worst thing that happened.
 
 use super::{
-    Outcome, Property, Verdict, Violation, deadlock, design::relied_on, starved, uses_lock,
+    Impact, MissedGoal, Outcome, Property, Verdict, Violation, Wait, deadlock, design::relied_on,
+    starved, uses_lock,
 };
 use crate::{
     ids::{ClientId, KeyId, LockId},
     lease::Denied,
-    sim::{Event, EventId, EventKind, JobSpan, LeaseSpan, Place, Request, Spans},
+    sim::{Event, EventId, EventKind, JobSpan, LeaseSpan, Place, Request, Spans, Trace},
     store::Policy,
-    timeline::ast::{ReasonKind, Timeline},
+    timeline::ast::{Goal, ReasonKind, Timeline},
 };
 use litemap::LiteMap;
 
 impl Outcome {
-    /// The outcome of a run with these events and verdicts. [`Self::InOrder`],
-    /// [`Self::JobsInOrder`] and [`Self::NoWrites`] mean that every property holds that the design
-    /// relies on.
-    #[must_use]
-    pub fn of(timeline: &Timeline, events: &[Event], spans: &Spans, verdicts: &[Verdict]) -> Self {
+    /// The outcome of a run. [`Self::InOrder`], [`Self::JobsInOrder`] and [`Self::NoWrites`] mean that every goal is
+    /// met, and that every property holds that the design relies on.
+    pub(crate) fn of(
+        timeline: &Timeline,
+        trace: &Trace,
+        spans: &Spans,
+        verdicts: &[Verdict],
+        missed_goals: &[MissedGoal],
+    ) -> Self {
+        if let Some(MissedGoal { goal, value, .. }) = missed_goals.first() {
+            let Goal { line, store, row, .. } = *goal;
+            return Self::GoalMissed { line, store, row, value: *value };
+        }
+
+        let worst = Self::worst(timeline, &trace.events, spans, verdicts);
+        let ends_well = matches!(worst.impact(), Impact::Fine | Impact::Blocked);
+        if trace.cut {
+            worst.cut_short()
+        } else if ends_well && timeline.misspelling.is_some() {
+            Self::MisspeltName
+        } else {
+            worst
+        }
+    }
+
+    fn worst(timeline: &Timeline, events: &[Event], spans: &Spans, verdicts: &[Verdict]) -> Self {
         let all = |property| violations(events, verdicts, property);
         let first = |property| all(property).next();
         let uses_lock = uses_lock(events);
         let unleased = || all(Property::NonHolderWriteAccepted).filter(|_| uses_lock);
         let late = || unleased().map(|(_, by)| by.id);
-        // A write that repeats another overwrites it, too: the repetition says more.
-        let ids = |(first, last): Blamed<'_>| (first.id, last.id);
-        let is_repeated =
-            |lost: &Blamed<'_>| all(Property::EffectDoubled).any(|it| ids(it) == ids(*lost));
         let first_lost = first(Property::AcknowledgedWriteLost);
         first_lost
-            .filter(is_repeated)
+            .filter(|_| loses_by_repeating(events, verdicts))
             .and_then(doubled)
             .or_else(|| first_lost.and_then(|blamed| lost(blamed, late())))
             .or_else(|| first(Property::EffectDoubled).and_then(doubled))
@@ -46,11 +64,11 @@ impl Outcome {
             })
             .or_else(|| events.iter().find_map(no_token_left))
             .or_else(|| events.iter().find_map(foreign_release))
-            .or_else(|| Some(deadlock(timeline, events)?.first()?.outcome()))
+            .or_else(|| deadlocked(timeline, events))
             .or_else(|| unleased().find_map(let_in))
             .or_else(|| disorder(timeline, events, all(Property::GrantOrderBroken)))
             .or_else(|| unanswered(events))
-            .or_else(|| Some(starved(timeline, events)?.wait.outcome()))
+            .or_else(|| Some(starved(timeline, events)?.outcome()))
             .or_else(|| job_unfinished(&spans.jobs))
             .or_else(|| events.iter().find_map(late_refused))
             .or_else(|| events.iter().find_map(copy_refused))
@@ -64,7 +82,22 @@ impl Outcome {
     }
 }
 
-/// The events that caused this outcome.
+/// Whether the first lost write was only replaced by its own repetition, as a payment that is made twice is. The
+/// repetition then says more than the loss.
+#[must_use]
+pub fn loses_by_repeating(events: &[Event], verdicts: &[Verdict]) -> bool {
+    let ids = |(first, last): Blamed<'_>| (first.id, last.id);
+    let first_lost = violations(events, verdicts, Property::AcknowledgedWriteLost).next().map(ids);
+    let mut doubled = violations(events, verdicts, Property::EffectDoubled).map(ids);
+    first_lost.is_some_and(|lost| doubled.any(|pair| pair == lost))
+}
+
+fn deadlocked(timeline: &Timeline, events: &[Event]) -> Option<Outcome> {
+    let Wait { client, lock, holder, .. } = *deadlock(timeline, events)?.first()?;
+    Some(Outcome::Deadlock { client, lock, holder })
+}
+
+/// The events that caused this outcome, if a violation or a single event did.
 pub(super) fn blamed<'a>(
     outcome: Outcome,
     events: &'a [Event],
@@ -95,12 +128,17 @@ pub(super) fn blamed<'a>(
         Outcome::ForeignRelease { .. } => return event(foreign_release),
         Outcome::LateRefused { .. } => return event(late_refused),
         Outcome::CopyRefused { .. } => return event(copy_refused),
-        Outcome::NeverArrived { .. }
+        Outcome::GoalMissed { .. }
+        | Outcome::Deadlock { .. }
+        | Outcome::NeverArrived { .. }
         | Outcome::Unconfirmed { .. }
+        | Outcome::Starved { .. }
         | Outcome::StuckLock { .. }
         | Outcome::GaveUp { .. }
         | Outcome::JobOutlasted { .. }
         | Outcome::JobUnfinished { .. }
+        | Outcome::CutShort
+        | Outcome::MisspeltName
         | Outcome::InOrder
         | Outcome::JobsInOrder
         | Outcome::NoWrites => return None,

@@ -1,12 +1,6 @@
 //! Describes expectations, and what happened instead.
 
-use super::{
-    Lang,
-    event::denied,
-    judgement::{property, reason_name},
-    pick, say,
-    state::at,
-};
+use super::{Lang, event::denied, judgement::property, outcome::reason_name, pick, say, state::at};
 use crate::{
     ids::{Cast, RowId, StoreId, Value},
     time::Ms,

@@ -1,47 +1,11 @@
 //! What came of trying every order of events, and what was assumed.
 
-use super::{Lang, fault_kinds, pick, property, say};
+use super::{Lang, fault_kinds, pick, say};
 use crate::{
-    explore::{Answer, Explored, Explorer, FaultKind, Fix, Near, Options, Unsupported},
-    ids::Cast,
+    explore::{FaultKind, Near, Options},
     run::run,
-    timeline::{
-        ast::{Property, Timeline},
-        parse,
-    },
+    timeline::{ast::Property, parse},
 };
-
-/// The answer to "Can it still go wrong?"
-#[must_use]
-pub fn explored(explored: &Explored, lang: Lang) -> String {
-    match explored.answer {
-        Answer::Broken => {
-            let (first, others) = (explored.broken.first(), explored.broken.iter().skip(1));
-            let shown = first.map_or_else(Vec::new, |example| violated(&example.text));
-            let others = others.filter(|example| shown.contains(&example.property));
-            let names =
-                first.into_iter().chain(others).map(|example| property(example.property, lang));
-            let names = names.collect::<Vec<_>>().join(pick!(lang, zh: "、", en: ", "));
-            can_go_wrong(&names, explored.complete, lang)
-        }
-        Answer::Safe => {
-            does_no_harm(&in_every_order(&explored.options, Some(explored.states), &[], lang), lang)
-        }
-        Answer::Stopped => {
-            let states = grouped(explored.states.into());
-            say!(
-                lang,
-                zh: "提前停止：试到第{states}个状态，还没有出错。这不能证明它安全。",
-                en: "Stopped early, at state {states}. Nothing went wrong so far, but that's no proof."
-            )
-        }
-        Answer::NothingToBreak => say!(
-            lang,
-            zh: "没有可破坏的：哪种顺序都没有出错，但这条时间线不足以证明它安全。",
-            en: "Nothing to break: no order goes wrong, but this timeline doesn't prove the design safe."
-        ),
-    }
-}
 
 /// The properties that this timeline violates.
 pub(super) fn violated(text: &str) -> Vec<Property> {
@@ -90,11 +54,6 @@ pub(super) fn in_every_order(
 }
 
 /// What the answer relies on.
-#[must_use]
-pub fn assumptions(options: &Options, timeline: &Timeline, lang: Lang) -> Vec<&'static str> {
-    assumed(options, false, !timeline.expects.is_empty(), lang)
-}
-
 pub(super) fn assumed(
     options: &Options,
     is_program: bool,
@@ -144,56 +103,6 @@ pub(super) fn assumed(
     all
 }
 
-/// Which faults were tried in a timeline, besides its own, and what was not.
-#[must_use]
-pub fn faults(options: &Options, lang: Lang) -> String {
-    let kinds: Vec<_> = Explorer::new(*options).fault_kinds(false).iter().collect();
-    fault_kinds::tried(options.faults, &kinds, false, lang)
-}
-
-/// The change after which nothing can go wrong.
-#[must_use]
-pub fn fix(fix: &Fix, cast: &Cast, lang: Lang) -> String {
-    let names: Vec<_> = fix.stores.iter().map(|store| cast.store(*store).to_string()).collect();
-    let check = match names.join(pick!(lang, zh: "、", en: " and ")) {
-        names if names.is_empty() => names,
-        names => {
-            let rejects = if fix.stores.len() > 1 { "reject" } else { "rejects" };
-            say!(
-                lang,
-                zh: "让{names}拒绝过时令牌（`accepts token >= seen`）",
-                en: "{names} {rejects} older tokens (`accepts token >= seen`)"
-            )
-        }
-    };
-    let raise = match &*fix.clients {
-        [] => String::new(),
-        [client] => {
-            let client = cast.client(*client);
-            say!(
-                lang,
-                zh: "让{client}在读取之前先抬高水位",
-                en: "{client} raises the watermark before reading"
-            )
-        }
-        _ => pick!(
-            lang,
-            zh: "让每个客户端在读取之前先抬高水位",
-            en: "everyone raises the watermark before reading"
-        )
-        .to_owned(),
-    };
-    let and = match check.is_empty() || raise.is_empty() {
-        true => "",
-        false => pick!(lang, zh: "，并", en: ", and "),
-    };
-    say!(
-        lang,
-        zh: "改法：{check}{and}{raise}。",
-        en: "The fix: {check}{and}{raise}."
-    )
-}
-
 /// What is said if something can only go wrong once writes have `from read`.
 #[must_use]
 pub fn from_read(lang: Lang) -> &'static str {
@@ -228,24 +137,13 @@ pub fn near(near: &Near, lang: Lang) -> String {
     }
 }
 
-/// A line that the explorer can't handle.
-#[must_use]
-pub fn unsupported(unsupported: &Unsupported, lang: Lang) -> String {
-    let line = unsupported.line + 1;
-    say!(
-        lang,
-        zh: "从第{line}行起：文本有错误，改正后才能试遍所有顺序。",
-        en: "Line {line} and below: this text has errors. Fix them to try every order."
-    )
-}
-
 fn checked(states: u32, lang: Lang) -> String {
     let (plural, states) = (if states == 1 { "" } else { "s" }, grouped(states.into()));
     say!(lang, zh: "检查了{states}个状态", en: "{states} state{plural} checked")
 }
 
 /// A number with a comma after every three digits.
-fn grouped(number: u64) -> String {
+pub(super) fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (place, digit) in digits.char_indices() {

@@ -1,18 +1,17 @@
-//! Sentences for headlines: missed goals, deadlocks, and clients that never get a lock.
+//! Sentences for headlines, with the details of missed goals, deadlocks, and clients that never get a lock.
 
 use super::{
     Lang,
     event::target,
-    judgement::{outcome, outcome_in_short, outcome_of_design},
     outage::outage,
+    outcome::{outcome, outcome_of_design, row_value},
     pick, say,
 };
 use crate::{
     ids::{Cast, Value},
     printable::Printable,
     timeline::{
-        ast::{Comparison, Goal},
-        grammar::Misspelling,
+        ast::{Comparison, Goal, Misspelling},
         words::unquoted,
     },
     verdict::{Detail, Headline, Outcome, Starved, Stuck, Wait},
@@ -24,41 +23,26 @@ use std::cmp::Ordering::{Equal, Greater, Less};
 #[must_use]
 pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
     let mut text = match &headline.detail {
-        Detail::Outcome { uses_lock } => {
-            outcome_of_design(headline.outcome, *uses_lock, cast, lang)
-        }
-        Detail::Goal(goal, value) => missed_goal(goal, *value, cast, lang),
-        Detail::Deadlock(waits) => deadlock(waits, cast, lang),
-        Detail::Starved(it) => starved(it, cast, lang),
-        Detail::Repeated(times) => repeated(headline.outcome, *times, cast, lang),
-        Detail::Misspelt(name) => {
+        None => outcome_of_design(headline.outcome, headline.uses_lock, cast, lang),
+        Some(Detail::Goal(missed)) => missed_goal(&missed.goal, missed.value, cast, lang),
+        Some(Detail::Deadlock(waits)) => deadlock(waits, cast, lang),
+        Some(Detail::Starved(client)) => starved(client, cast, lang),
+        Some(Detail::Repeated(times)) => repeated(headline.outcome, *times, cast, lang),
+        Some(Detail::Misspelt(name)) => {
             let why = misspelling(name, lang);
             say!(lang, zh: "还不能下结论：{why}", en: "No verdict yet: {why}")
         }
     };
-    let cut = outcome(Outcome::CUT_SHORT, cast, lang);
-    if headline.cut && text != cut {
+    if headline.cut && headline.outcome != Outcome::CutShort {
         text += pick!(lang, zh: "", en: " ");
-        text += &cut;
+        text += &outcome(Outcome::CutShort, cast, lang);
     }
 
     let Some(wait) = headline.outage.map(|stuck| outage(&stuck, cast, lang)) else { return text };
-    if headline.outcome == Outcome::NoWrites && !headline.cut {
+    if headline.outcome == Outcome::NoWrites {
         return wait;
     }
     say!(lang, zh: "{wait}{text}", en: "{wait} {text}")
-}
-
-/// A headline in a word or two, for tight spaces.
-#[must_use]
-pub fn headline_in_short(headline: &Headline, lang: Lang) -> &'static str {
-    match headline.detail {
-        Detail::Goal(..) => pick!(lang, zh: "违反目标", en: "goal missed"),
-        Detail::Deadlock(_) => pick!(lang, zh: "死锁", en: "deadlock"),
-        Detail::Outcome { .. } | Detail::Starved(_) => outcome_in_short(headline.outcome, lang),
-        Detail::Repeated(_) => pick!(lang, zh: "重复生效", en: "repeated"),
-        Detail::Misspelt(_) => pick!(lang, zh: "名字写错", en: "misspelt name"),
-    }
 }
 
 /// Which name is in doubt, as the second half of a sentence.
@@ -77,13 +61,10 @@ fn repeated(doubled: Outcome, times: usize, cast: &Cast, lang: Lang) -> String {
 }
 
 /// What a goal's row holds, and what it should hold.
-pub(crate) fn missed_goal(goal: &Goal, value: Option<Value>, cast: &Cast, lang: Lang) -> String {
+#[must_use]
+pub fn missed_goal(goal: &Goal, value: Option<Value>, cast: &Cast, lang: Lang) -> String {
     let row = target(goal.store, goal.row, cast, lang);
-    let value = match value {
-        None => pick!(lang, zh: "空的", en: "empty").to_owned(),
-        Some(Value::Text(text)) => format!("“{}”", cast.text(text)),
-        Some(number) => cast.value(number),
-    };
+    let value = row_value(value, cast, lang);
     let wanted = wanted_by(goal, lang);
     match goal.always {
         true => say!(lang,

@@ -9,9 +9,11 @@ mod explored;
 pub(crate) mod fault_kinds;
 mod headline;
 mod judgement;
+#[doc(hidden)]
 pub mod limit;
 mod options;
 mod outage;
+mod outcome;
 mod remedy;
 pub mod report;
 mod state;
@@ -19,12 +21,21 @@ mod suggestion;
 
 pub use crate::lang::Lang;
 pub(crate) use crate::lang::{pick, say};
-pub use event::{event, event_without_tokens, time};
-pub use expectation::{expectation, expected};
-pub use explored::{assumptions, explored, faults, fix, from_read, near, unfit, unsupported};
-pub use headline::{headline, headline_in_short, met_goal};
-pub use judgement::{judged, outcome, outcome_in_short, property, verdict};
-pub use options::{option, way};
-pub use remedy::remedy;
-pub use state::{client_state, lock_state, place, policy, row_state};
-pub use suggestion::suggestion;
+pub use event::event;
+pub use headline::headline;
+pub use judgement::judged;
+pub use outcome::outcome;
+
+#[doc(hidden)]
+pub use {
+    event::{event_without_tokens, time},
+    expectation::{expectation, expected},
+    explored::{from_read, near, unfit},
+    headline::{met_goal, missed_goal},
+    judgement::{property, verdict},
+    options::{option, way},
+    outcome::{cut, outcome_in_short},
+    remedy::remedy,
+    state::{client_state, lock_state, place, policy, row_state},
+    suggestion::suggestion,
+};

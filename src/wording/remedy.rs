@@ -1,16 +1,16 @@
 //! What a remedy changes, and what that costs.
 
-use super::{Lang, explored::fix, pick, say};
+use super::{Lang, pick, say};
 use crate::{
     explore::{Measure, Remedy, RemedyChange},
-    ids::Cast,
+    ids::{Cast, ClientId, StoreId},
 };
 
 /// The changes after which nothing can go wrong, and what they leave to the reader.
 #[must_use]
 pub fn remedy(remedy: &Remedy, cast: &Cast, lang: Lang) -> String {
     let (measures, becomes_program, may_overlap) = match &remedy.change {
-        RemedyChange::Fence(fence) => return fix(fence, cast, lang),
+        RemedyChange::Fence { stores, clients } => return fence(stores, clients, cast, lang),
         RemedyChange::Measures { measures, becomes_program, may_overlap } => {
             (measures, *becomes_program, *may_overlap)
         }
@@ -33,6 +33,48 @@ pub fn remedy(remedy: &Remedy, cast: &Cast, lang: Lang) -> String {
             en: "The fix needs a condition, so the timeline becomes a program, without its times and faults."));
     }
     sentences.join(pick!(lang, zh: "", en: " "))
+}
+
+/// The stores that check tokens now, and the clients that raise the watermark.
+fn fence(stores: &[StoreId], clients: &[ClientId], cast: &Cast, lang: Lang) -> String {
+    let names: Vec<_> = stores.iter().map(|store| cast.store(*store).to_string()).collect();
+    let check = match names.join(pick!(lang, zh: "、", en: " and ")) {
+        names if names.is_empty() => names,
+        names => {
+            let rejects = if stores.len() > 1 { "reject" } else { "rejects" };
+            say!(
+                lang,
+                zh: "让{names}拒绝过时令牌（`accepts token >= seen`）",
+                en: "{names} {rejects} older tokens (`accepts token >= seen`)"
+            )
+        }
+    };
+    let raise = match clients {
+        [] => String::new(),
+        [client] => {
+            let client = cast.client(*client);
+            say!(
+                lang,
+                zh: "让{client}在读取之前先抬高水位",
+                en: "{client} raises the watermark before reading"
+            )
+        }
+        _ => pick!(
+            lang,
+            zh: "让每个客户端在读取之前先抬高水位",
+            en: "everyone raises the watermark before reading"
+        )
+        .to_owned(),
+    };
+    let and = match check.is_empty() || raise.is_empty() {
+        true => "",
+        false => pick!(lang, zh: "，并", en: ", and "),
+    };
+    say!(
+        lang,
+        zh: "改法：{check}{and}{raise}。",
+        en: "The fix: {check}{and}{raise}."
+    )
 }
 
 fn change(measure: Measure, lang: Lang) -> String {

@@ -2,7 +2,7 @@
 
 use super::{
     Lang,
-    explored::{assumed, can_go_wrong, does_no_harm, explored, in_every_order, violated},
+    explored::{assumed, can_go_wrong, does_no_harm, grouped, in_every_order, violated},
     fault_kinds, headline, pick, property, say, verdict,
 };
 use crate::{
@@ -37,6 +37,7 @@ pub fn answer(report: &Report, lang: Lang) -> String {
 }
 
 /// The [`answer`] for the author of a text, who may have said more than was meant.
+#[doc(hidden)]
 #[must_use]
 pub fn long_answer(report: &Report, lang: Lang) -> String {
     let sentences: Vec<_> =
@@ -45,6 +46,7 @@ pub fn long_answer(report: &Report, lang: Lang) -> String {
 }
 
 /// The [`answer`] for a learner. A safe one has no count of states, unless a limit on faults stands beside that.
+#[doc(hidden)]
 #[must_use]
 pub fn short_answer(report: &Report, lang: Lang) -> String {
     let has_fault_limit = faults_max(report) > 0;
@@ -146,7 +148,6 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
     if let Some(slip) = &report.slip {
         return not_proved_for(slip, lang);
     }
-    let plain = || explored(&report.clone().into(), lang);
     match (report.answer, report.broken.first()) {
         (_, Some(Finding { problem: Problem::Property(_), .. })) => {
             can_go_wrong(&names(&in_headline(report), lang), report.complete, lang)
@@ -169,6 +170,12 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
             zh: "提前停止：有一种顺序可能出错，但没能写成时间线来确认。这不能证明它安全。",
             en: "Stopped early: one order may do harm, but no timeline was found that shows it. That's no proof of safety."
         ),
+        (Answer::Stopped, _) => {
+            let states = grouped(report.states.into());
+            say!(lang,
+                zh: "提前停止：试到第{states}个状态，还没有出错。这不能证明它安全。",
+                en: "Stopped early, at state {states}. Nothing went wrong so far, but that's no proof.")
+        }
         _ => match (report.reason, waiting, &report.open) {
             (Some(Reason::Deadlock | Reason::Starved), Some(waiting), _) => {
                 let what = finding(waiting, lang);
@@ -187,7 +194,9 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
                 en: "Nothing to break: no write was ever late in any order, so no fence was put to the test. A write is late if \
                      another client gets the lock before it arrives."
             ),
-            _ => plain(),
+            _ => say!(lang,
+                zh: "没有可破坏的：哪种顺序都没有出错，但这条时间线不足以证明它安全。",
+                en: "Nothing to break: no order goes wrong, but this timeline doesn't prove the design safe."),
         },
     }
 }
@@ -220,6 +229,7 @@ fn in_headline(report: &Report) -> Vec<Finding> {
 }
 
 /// The harm of a broken text that [`answer`] doesn't name, as a list.
+#[doc(hidden)]
 #[must_use]
 pub fn other_harm(report: &Report, lang: Lang) -> String {
     let named = in_headline(report);
@@ -265,6 +275,7 @@ fn open(open: &OpenLine, report: &Report, lang: Lang) -> String {
 }
 
 /// What is said of [`OpenLine::program`].
+#[doc(hidden)]
 #[must_use]
 pub fn to_complete(lang: Lang) -> &'static str {
     pick!(
@@ -275,6 +286,7 @@ pub fn to_complete(lang: Lang) -> &'static str {
 }
 
 /// The name of a problem.
+#[doc(hidden)]
 #[must_use]
 pub fn problem(problem: Problem, lang: Lang) -> &'static str {
     match problem {
@@ -288,6 +300,7 @@ pub fn problem(problem: Problem, lang: Lang) -> &'static str {
 }
 
 /// The names of these problems, as a list.
+#[doc(hidden)]
 #[must_use]
 pub fn names(findings: &[Finding], lang: Lang) -> String {
     let names: Vec<_> = findings.iter().map(|it| problem(it.problem, lang)).collect();
@@ -295,6 +308,7 @@ pub fn names(findings: &[Finding], lang: Lang) -> String {
 }
 
 /// What goes wrong in an example.
+#[doc(hidden)]
 #[must_use]
 pub fn finding(finding: &Finding, lang: Lang) -> String {
     let parsed = parse(&finding.text);
@@ -315,6 +329,7 @@ pub fn finding(finding: &Finding, lang: Lang) -> String {
 }
 
 /// What the answer relies on, its bounds included.
+#[doc(hidden)]
 #[must_use]
 pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
     let mut all = assumed(&report.options, report.is_program, report.has_expects, lang);
@@ -331,12 +346,14 @@ pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
 }
 
 /// Which faults were tried besides those in the text, and what was not.
+#[doc(hidden)]
 #[must_use]
 pub fn faults(report: &Report, lang: Lang) -> String {
     fault_kinds::tried(report.options.faults, &report.fault_kinds, report.is_program, lang)
 }
 
 /// Where less than everything was tried.
+#[doc(hidden)]
 #[must_use]
 pub fn bound(bound: Bound, lang: Lang) -> &'static str {
     match bound {

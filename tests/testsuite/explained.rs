@@ -1,7 +1,7 @@
 //! Which example the explorer shows, and what its answer says about it.
 
 use fencelab::{
-    explore::{Answer, Explorer, FaultKind, Options, Problem, Reason, Report, explore},
+    explore::{Answer, Explorer, FaultKind, Finding, Options, Problem, Reason, Report, report},
     run,
     sim::EventKind,
     timeline::{ast::Property, parse},
@@ -130,14 +130,16 @@ fn each_broken_property_of_our_timelines_is_violated_by_its_text() {
     let mut count = 0;
     for (name, text) in crate::support::fixtures("ok") {
         let options = Options { states_max: 2_000, ..Options::default() };
-        let explored = explore(&parse(&text), options, &mut |_| ControlFlow::Continue(()))
+        let explored = report(&parse(&text), options, &mut |_| ControlFlow::Continue(()))
             .expect("it has no errors");
-        for example in explored.broken {
+        let of_properties = |example: &Finding| matches!(example.problem, Problem::Property(_));
+        for example in explored.broken.into_iter().filter(of_properties) {
             let verdicts = run(&parse(&example.text).timeline).verdicts;
             assert!(
                 verdicts
                     .iter()
-                    .any(|verdict| verdict.property == example.property && !verdict.holds()),
+                    .any(|verdict| Problem::Property(verdict.property) == example.problem
+                        && !verdict.holds()),
                 "{name:?}"
             );
             count += 1;

@@ -3,12 +3,10 @@
 
 use crate::support::fixtures;
 use fencelab::{
-    explore::{
-        Answer, Explored, Finding, Options, Problem, Report, explore, fix, from_read, own_order,
-        report,
-    },
+    explore::{Answer, Explorer, Finding, Options, Problem, Remedy, Report, own_order, report},
     run,
     timeline::{ast::Property, parse},
+    wording::{self, Lang},
 };
 use std::ops::ControlFlow;
 
@@ -21,12 +19,13 @@ const SCENE: &str = "lock L  lease 10s  tokens from 41\nstore S  accepts token >
 const OLD_READ: &str =
     "0s A acquire\n1s A write \"a\"\n10s B acquire\n11s B read\n12s B write \"b\" from read\n";
 
-fn tried(text: &str, options: Options) -> Explored {
-    explore(&parse(text), options, &mut |_| ControlFlow::Continue(())).expect("it can be explored")
+fn tried(text: &str, options: Options) -> Report {
+    report(&parse(text), options, &mut |_| ControlFlow::Continue(())).expect("it has no errors")
 }
 
-fn reported(text: &str, options: Options) -> Report {
-    report(&parse(text), options, &mut |_| ControlFlow::Continue(())).expect("it has no errors")
+fn remedy(text: &str) -> Remedy {
+    let explorer = Explorer::new(Options::default());
+    explorer.remedy(&parse(text), &mut |_| ControlFlow::Continue(())).expect("there's one")
 }
 
 fn violated(text: &str) -> Vec<Property> {
@@ -79,18 +78,18 @@ fn a_fault_can_break_what_is_safe_without_one() {
 #[test]
 fn a_fix_is_safe_in_every_order() {
     let text = [SCENE, OLD_READ].concat();
-    let go_on = &mut |_: u32| ControlFlow::Continue(());
-    let fixed = fix(&parse(&text), Options::default(), go_on).expect("there's one");
+    let fixed = remedy(&text);
     assert_eq!(fixed.text, text.replace("11s B read", "11s B raise\n11s B read"));
     // A raised watermark equals the token of the write that follows.
     for policy in ["any", "token > seen"] {
         let weaker = text.replace("token >= seen", policy);
-        let both = fix(&parse(&weaker), Options::default(), go_on).expect("there's one");
+        let both = remedy(&weaker);
         assert_eq!(both.text, fixed.text);
-        assert_eq!((both.clients.len(), both.stores.len()), (1, 1));
+        let says = wording::remedy(&both, &parse(&weaker).timeline.cast, Lang::En);
+        assert!(says.contains("S rejects older tokens") && says.contains("B raises"), "{says}");
     }
     let blind = text.replace(" from read", "").replace("token >= seen", "any");
-    let checked = fix(&parse(&blind), Options::default(), go_on).expect("there's one");
+    let checked = remedy(&blind);
     assert_eq!(checked.text, text.replace(" from read", ""), "the check is enough");
 }
 
@@ -113,8 +112,8 @@ fn a_crash_can_come_between_a_check_and_its_write() {
     let text = text.concat();
     assert_eq!(violated(&text), []);
     let tried = tried(&text, Options::default());
-    let broken: Vec<_> = tried.broken.iter().map(|it| it.property).collect();
-    assert_eq!(broken, [Property::PartialEffect]);
+    let broken: Vec<_> = tried.broken.iter().map(|it| it.problem).collect();
+    assert_eq!(broken, [Problem::Property(Property::PartialEffect)]);
 }
 
 #[test]
@@ -125,7 +124,7 @@ fn what_overtakes_a_write_in_the_timeline_may_do_so_in_every_order() {
         let text = ["lock L\nstore S = \"5\"  accepts token > seen\n0s A acquire\n", late].concat();
         let tried = tried(&text, Options::default());
         assert!(!tried.options.in_order);
-        assert_eq!(tried.broken[0].property, violated(&text)[0]);
+        assert_eq!(tried.broken[0].problem, Problem::Property(violated(&text)[0]));
     }
 }
 
@@ -133,7 +132,8 @@ fn what_overtakes_a_write_in_the_timeline_may_do_so_in_every_order() {
 fn an_answer_says_if_it_depends_on_what_writes_are_made_from() {
     let text = [SCENE, &OLD_READ.replace(" from read", "")].concat();
     assert_eq!(tried(&text, Options::default()).answer, Answer::Safe);
-    let changed = from_read(&parse(&text), Options::default(), &mut |_| ControlFlow::Continue(()));
+    let changed = Explorer::new(Options::default())
+        .with_from_read(&parse(&text), &mut |_| ControlFlow::Continue(()));
     assert_eq!(changed, Some([SCENE, OLD_READ].concat()));
 }
 
@@ -148,7 +148,9 @@ fn comparing_versions_is_enough_where_every_write_is_made_from_a_read() {
     let text = [scene, &of("A", 0), &of("B", 1)].concat();
     let tried = tried(&text, Options::default());
     assert_eq!(tried.answer, Answer::Safe);
-    assert!(tried.possible.iter().any(|it| it.property == Property::TokensRegressed));
+    assert!(
+        tried.possible.iter().any(|it| it.problem == Problem::Property(Property::TokensRegressed))
+    );
 }
 
 #[test]
@@ -156,8 +158,8 @@ fn a_search_that_was_stopped_proves_nothing() {
     let text = [SCENE, &OLD_READ.replace("11s B read", "11s B raise\n11s B read")].concat();
     let few = Options { states_max: 10, ..Options::default() };
     assert_eq!(tried(&text, few).answer, Answer::Stopped);
-    let stopped = explore(&parse(&text), Options::default(), &mut |_| ControlFlow::Break(()));
-    assert_eq!(stopped.map(|it| it.answer), Ok(Answer::Stopped));
+    let stopped = report(&parse(&text), Options::default(), &mut |_| ControlFlow::Break(()));
+    assert_eq!(stopped.map(|it| it.answer), Some(Answer::Stopped));
 }
 
 #[test]
@@ -166,7 +168,7 @@ fn the_explorer_and_the_simulator_agree_on_every_fixture() {
         let parsed = parse(&text);
         assert_eq!(own_order(&parsed, &run(&parsed.timeline)), Ok(violated(&text)), "{name}");
         for (faults, states_max) in [(0, 5_000), (1, 1_000)] {
-            let report = reported(&text, Options { faults, states_max, ..Options::default() });
+            let report = tried(&text, Options { faults, states_max, ..Options::default() });
             assert!(report.answer != Answer::Stopped || report.states > states_max, "{name}");
             for Finding { problem, text, .. } in report.broken.iter().chain(&report.possible) {
                 if let Problem::Property(property) = problem {

@@ -3,7 +3,7 @@
 use fencelab::{
     Headline,
     explore::{
-        Answer, Options,
+        Answer, Options, STATES_MAX,
         game::{
             Action, Doing, Fault, Game, Position, Stake, Terms, schedule_from_text,
             schedule_to_text,
@@ -90,8 +90,8 @@ fn nobody_can_play_what_does_not_fit_the_lengths() {
     assert_eq!(["1", "11", "11x"].map(|it| possible(&slow, it)), ["1", "x", "12"]);
     assert_eq!(after(&slow, "11").workers[0].doing, Doing::Working);
     let watched = SLOW.replace("40s", "40s renewing every 3s");
-    let answers =
-        [true, false].map(|short_pauses| game(&watched, twice, short_pauses, &[]).answer());
+    let answers = [true, false]
+        .map(|short_pauses| game(&watched, twice, short_pauses, &[]).answer(STATES_MAX));
     assert_eq!(answers, [Answer::Safe, Answer::Broken]);
     assert_eq!(schedule_to_text(&slow.in_turn()), "11x1122x22");
 }
@@ -100,7 +100,8 @@ fn nobody_can_play_what_does_not_fit_the_lengths() {
 fn only_the_allowed_faults_happen_and_only_once() {
     let text = "store S\nworker A, B:\n  write +1\n  if unanswered: retry\nalways S <= 2\n";
     let with = |faults: &[Fault]| game(text, Stake::Goals, false, faults);
-    let answers = [&[][..], &[Fault::RequestLost], &[Fault::ReplyLost]].map(|it| with(it).answer());
+    let answers =
+        [&[][..], &[Fault::RequestLost], &[Fault::ReplyLost]].map(|it| with(it).answer(STATES_MAX));
     assert_eq!(answers, [Answer::Safe, Answer::Safe, Answer::Broken]);
     let game = with(&[Fault::ReplyLost]);
     assert_eq!(["", "r1"].map(|it| possible(&game, it)), ["12r1r2", "12"]);
@@ -118,7 +119,7 @@ fn a_finally_goal_waits_for_both_workers() {
 #[test]
 fn releasing_anothers_lock_only_matters_where_it_is_at_stake() {
     let text = "lock L\nworker A, B:\n  acquire\n  release unchecked\n";
-    let answer = |text: &str| game(text, Stake::ForeignRelease, false, &[]).answer();
+    let answer = |text: &str| game(text, Stake::ForeignRelease, false, &[]).answer(STATES_MAX);
     assert_eq!(
         [answer(text), answer(&text.replace(" unchecked", ""))],
         [Answer::Broken, Answer::Safe]
@@ -137,7 +138,7 @@ fn a_player_can_break_exactly_the_labelled_programs() {
             let game = game(&text, Stake::Goals, false, &[]);
             let is_broken = file.to_string_lossy().ends_with(".broken.tl");
             assert_eq!(game.shortest_break(&[]).is_some(), is_broken, "{}", file.display());
-            assert_eq!(game.answer() == Answer::Broken, is_broken, "{}", file.display());
+            assert_eq!(game.answer(STATES_MAX) == Answer::Broken, is_broken, "{}", file.display());
             count += 1;
         }
     }

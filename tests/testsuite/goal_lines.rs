@@ -21,7 +21,7 @@ fn each_sign_compares_as_it_reads() {
         for way in ways {
             let parsed = parse(&format!("store S\nalways S{way}"));
             assert_eq!(parsed.diagnostics, [], "{way}");
-            let comparison = &parsed.goals()[0].comparison;
+            let comparison = &parsed.timeline.goals[0].comparison;
             let holds = |it| comparison.holds(Some(Value::Number(it)), &parsed.timeline.cast);
             assert_eq!([0, 1, 2].map(holds), wanted, "{way}");
         }
@@ -33,7 +33,7 @@ fn a_goal_has_a_place_and_no_time() {
     let text = format("store S\n10s A write +1 row X\n  finally  S row X<=2 # why\n");
     assert_eq!(text, "store S\n10s  A write +1 row X\nfinally S row X <= 2  # why\n");
     let parsed = parse(&text);
-    let goal = &parsed.goals()[0];
+    let goal = &parsed.timeline.goals[0];
     assert_eq!((goal.line, goal.always, goal.row), (2, false, RowId(1)));
     assert_eq!(goal.span.of(&text), "finally S row X <= 2");
 }
@@ -45,7 +45,7 @@ fn always_and_finally_are_still_names() {
          always work >= 0\nfinally work = 0",
     );
     assert_eq!(parsed.diagnostics, []);
-    assert_eq!((parsed.timeline.lines.len(), parsed.goals().len()), (3, 2));
+    assert_eq!((parsed.timeline.lines.len(), parsed.timeline.goals.len()), (3, 2));
 }
 
 #[test]

@@ -34,9 +34,7 @@ fn harmless_cases_raise_no_alarm() {
     assert!(paths.len() >= 4);
     for path in paths {
         let (headline, sentence, _) = told(&fs::read_to_string(&path).expect("it is text"));
-        for impact in [headline.impact(), headline.outcome.impact()] {
-            assert!(!matches!(impact, Impact::Harm | Impact::Risk), "{path:?}: {sentence}");
-        }
+        assert!(!matches!(headline.impact(), Impact::Harm | Impact::Risk), "{path:?}: {sentence}");
     }
 }
 
@@ -169,7 +167,7 @@ fn a_run_that_was_cut_short_says_so() {
     let endless = "lock L\nstore S = \"0\"\nfinally S = 9\n0s A acquire\n0s A work 20h renewing every 100ms\n";
     let (headline, sentence, _) = told(endless);
     assert_eq!((headline.as_text(), sentence.as_str()), ("cut-short", CUT));
-    assert_eq!((headline.outcome, headline.impact()), (Outcome::CUT_SHORT, Impact::Risk));
+    assert_eq!((headline.outcome, headline.impact()), (Outcome::CutShort, Impact::Risk));
     let (headline, sentence, _) = told(&format!("{endless}1s A write -1\n"));
     assert_eq!(headline.impact(), Impact::Harm);
     assert_eq!(sentence, format!("Oversold: the number in S fell below 0. {CUT}"));

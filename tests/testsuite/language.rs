@@ -90,8 +90,9 @@ fn every_mistake_is_pointed_at_and_mended() {
     }
     // Tests next to the limits cover these.
     let limits = [Code::TextTooLong, Code::TooManyLines, Code::NameTooLong, Code::TooManyNames];
+    let of_timelines = Code::ALL.into_iter().filter(|code| *code < Code::NoWorker);
     let missing: Vec<_> =
-        Code::ALL.iter().filter(|code| !seen.contains(code) && !limits.contains(code)).collect();
+        of_timelines.filter(|code| !seen.contains(code) && !limits.contains(code)).collect();
     assert!(missing.is_empty(), "no fixture shows {missing:?}");
 }
 

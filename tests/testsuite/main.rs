@@ -8,7 +8,6 @@ mod support;
 
 mod answers;
 mod causes;
-mod compat;
 mod complete;
 mod docs;
 mod documented;
@@ -32,6 +31,7 @@ mod oracle;
 mod orders;
 mod other_words;
 mod outages;
+mod outcome;
 mod pins;
 mod pitfalls;
 mod printable;

@@ -3,7 +3,7 @@
 use crate::short;
 use fencelab::{
     Run,
-    explore::{Answer, Bound, Options, Problem, Reductions, Report, own_order, report_with},
+    explore::{Answer, Bound, Explorer, Options, Problem, Reductions, Report, own_order},
     program, run,
     sim::{Event, EventKind},
     timeline::{ast::Property, parse},
@@ -149,7 +149,8 @@ fn options() -> impl Strategy<Value = Options> {
 }
 
 fn explored(text: &str, options: Options, reductions: Reductions) -> Report {
-    let report = report_with(&parse(text), options, reductions, &mut |_| ControlFlow::Continue(()));
+    let explorer = Explorer::new(options).with_reductions(reductions);
+    let report = explorer.report(&parse(text), &mut |_| ControlFlow::Continue(()));
     report.ok_or(text).expect("it has no errors")
 }
 

@@ -1,11 +1,7 @@
 //! Warnings about texts that run, but tell another story than their author meant.
 
 use fencelab::{
-    check,
-    explore::Options,
-    program::{Diagnostic, Document},
-    run,
-    verdict::Impact,
+    check, explore::Options, program::Document, run, timeline::Diagnostic, verdict::Impact,
     wording::Lang,
 };
 
@@ -36,7 +32,7 @@ fn only_pitfall(text: &str) -> Diagnostic {
 #[track_caller]
 fn fixed(text: &str, code: &str) -> String {
     let warning = only_pitfall(text);
-    assert_eq!(warning.code(), code);
+    assert_eq!(warning.code().as_text(), code);
     assert_ne!(warning.help(Lang::Zh), warning.help(Lang::En));
     let fixed = warning.fix.as_ref().expect("it has a fix").apply(text);
     assert_eq!(pitfalls(&fixed), [], "{fixed}");
@@ -55,7 +51,10 @@ fn one_fix_lets_each_write_carry_its_version() {
         let rejected = format!("{fixed} -> rejected");
         assert!(check(&rejected, Options::default()).expect("it runs").passed);
     }
-    assert_eq!(only_pitfall(&OVERWRITE.replace("version = read", "any")).code(), "blind-write");
+    assert_eq!(
+        only_pitfall(&OVERWRITE.replace("version = read", "any")).code().as_text(),
+        "blind-write"
+    );
 }
 
 #[test]
@@ -109,7 +108,7 @@ fn the_fix_of_a_failover_loses_the_last_grant() {
 #[test]
 fn a_revoke_after_the_default_lease_is_named() {
     let text = "lock L\n0s A acquire\n15m L revoke";
-    assert_eq!(pitfalls(text)[0].code(), "revoke-frees-nothing");
+    assert_eq!(pitfalls(text)[0].code().as_text(), "revoke-frees-nothing");
     assert_eq!(pitfalls(&text.replace("lock L", "lock L lease forever")), []);
     assert_eq!(pitfalls(&text.replace("15m", "5s")), []);
 }
@@ -120,7 +119,11 @@ fn a_watchdog_that_never_renews_is_named() {
     let never_asks = text.replace("0s   A acquire", "").replace("1s   A release lost", "");
     for text in [text, &text.replace(" lost", ""), &never_asks] {
         let warning = only_pitfall(text);
-        assert_eq!((warning.code(), warning.line), ("watchdog-never-renews", 6), "{text}");
+        assert_eq!(
+            (warning.code().as_text(), warning.line),
+            ("watchdog-never-renews", 6),
+            "{text}"
+        );
     }
     for line in [
         "5m A release lost",
@@ -135,7 +138,7 @@ fn a_watchdog_that_never_renews_is_named() {
 #[test]
 fn a_drag_that_always_does_harm_is_named() {
     let text = "lock L lease 30s\n0s A acquire\n1s A work 45s drag task T\n31s B acquire\n32s B work 45s task T";
-    assert_eq!(pitfalls(text)[0].code(), "drag-changes-nothing");
+    assert_eq!(pitfalls(text)[0].code().as_text(), "drag-changes-nothing");
     let late = "lock L\nstore S\n0s A acquire\n1s A pause 15s drag\n2s A write \"a\"\n11s B acquire\n12s B write \"b\"";
     assert_eq!(pitfalls(late), []);
 }
@@ -150,6 +153,6 @@ fn without_a_lock_a_write_that_ignores_its_read_is_named() {
 #[test]
 fn a_drag_is_pointless_if_a_goal_is_missed_wherever_it_is() {
     let sold = "store S = 1\nalways S >= 0\n0s A work 6s drag\n5s B write -1\n6s A write -1";
-    assert_eq!(only_pitfall(sold).code(), "drag-changes-nothing");
+    assert_eq!(only_pitfall(sold).code().as_text(), "drag-changes-nothing");
     assert_eq!(pitfalls(&sold.replace("B write -1", "B write +1").replace("= 1", "= 0")), []);
 }

@@ -8,9 +8,7 @@ mod turns;
 use crate::support::fixtures;
 use fencelab::{
     ids::StoreId,
-    program::{
-        Condition, Document, Instruction, Program, Reply, complete, format, is_program, parse,
-    },
+    program::{Condition, Instruction, Program, Reply, complete, format, is_program, parse},
     store::Policy,
     timeline,
 };
@@ -55,10 +53,13 @@ fn the_examples_of_the_reference_do_what_they_say() {
     assert!(blocks.clone().count() > 2, "are the fences still found?");
     for (kind, text) in blocks.filter_map(|it| it.split_once('\n')) {
         if let Some(code) = kind.strip_prefix("program-error ") {
-            assert!(parse(text).diagnostics.iter().map(|it| it.code()).eq([code]), "{text}");
+            assert!(
+                parse(text).diagnostics.iter().map(|it| it.code().as_text()).eq([code]),
+                "{text}"
+            );
         } else if kind == "program" {
             let turns = timeline::parse(&program(text).in_turn());
-            assert!(Document::passes(&turns, &fencelab::run(&turns.timeline)), "{text}");
+            assert!(fencelab::run(&turns.timeline).all_passed(), "{text}");
         }
     }
 }

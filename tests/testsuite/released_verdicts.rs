@@ -17,7 +17,7 @@ fn verdict(text: &str) -> String {
     let document = Document::parse(text);
     let timeline = document.timeline();
     let headline = Headline::of(&timeline, &checked.run);
-    let result = if Document::passes(&timeline, &checked.run) { "passes" } else { "fails" };
+    let result = if checked.run.all_passed() { "passes" } else { "fails" };
     let violated = checked.run.verdicts.iter().filter(|verdict| !verdict.holds());
     let violated: Vec<_> = violated.map(|verdict| verdict.property.as_text()).collect();
 

@@ -8,7 +8,6 @@ use fencelab::{
             HandleKind::{JobEnd, LeaseEnd, PauseEnd, Start},
             handles,
         },
-        flip::headlines,
         reschedule::{Rescheduled, Rescheduler},
     },
     run,
@@ -183,12 +182,9 @@ fn headlines_along_a_handle_know_of_goals() {
     let text = "lock L\nstore S = 1\nalways S >= 0\n0s A acquire\n1s A work 5s\n6s A write -1\n11s B acquire\n12s B write -1 min 0\n";
     let parsed = parse(text);
     let (job, handle) = rescheduler(text, JobEnd, "work");
-    let found = headlines(&parsed, &run(&parsed.timeline), &handle, &|value| job.set(value).text);
-    let missed: Vec<Ms> = found
-        .iter()
-        .filter(|(_, headline)| headline.as_text() == "goal-missed")
-        .map(|(value, _)| *value)
-        .collect();
+    let flips = job.flips(&run(&parsed.timeline), &handle);
+    let to_missed_goal = flips.iter().filter(|flip| flip.after.as_text() == "goal-missed");
+    let missed: Vec<Ms> = to_missed_goal.map(|flip| flip.value).collect();
     assert_eq!(missed, [Ms(11_001)]);
 }
 

@@ -3,8 +3,9 @@
 use fencelab::{
     Headline, check,
     explore::{Answer, Options, Reason, Report, report},
-    program::{Diagnostic, Document},
+    program::Document,
     run,
+    timeline::Diagnostic,
     verdict::Impact,
     wording::{self, Lang},
 };
@@ -26,7 +27,7 @@ fn only_diagnostic(text: &str) -> Diagnostic {
 #[track_caller]
 fn repaired(text: &str, code: &str) -> String {
     let diagnostic = only_diagnostic(text);
-    assert_eq!(diagnostic.code(), code, "{text}");
+    assert_eq!(diagnostic.code().as_text(), code, "{text}");
     let repaired = diagnostic.fix.expect("it has a fix").apply(text);
     assert_eq!(Document::parse(&repaired).diagnostics, [], "{repaired}");
     repaired
@@ -188,7 +189,7 @@ fn a_goal_about_a_row_that_nobody_writes_proves_nothing() {
     let beside_a_real_goal =
         GOAL_ON_ANOTHER_ROW.replace("write -1", "write -1 min 0") + "always Stock row apple >= 0\n";
     for text in [GOAL_ON_ANOTHER_ROW, timeline, &beside_a_real_goal] {
-        assert_eq!(only_diagnostic(text).code(), "unwritten-goal");
+        assert_eq!(only_diagnostic(text).code().as_text(), "unwritten-goal");
         let report = explored(text);
         assert_eq!(report.answer, Answer::NothingToBreak, "{text}");
         assert_eq!(report.reason, Some(Reason::UnwrittenGoal));
@@ -229,7 +230,10 @@ fn a_lock_that_expires_is_repaired_in_its_own_line() {
         assert_eq!(repaired(&text, "lock-expires"), meant);
     }
     assert_eq!(headline(&meant).as_text(), "overwritten");
-    assert_eq!(only_diagnostic("lock L\nA acquire L\n10s lock expires").code(), "lock-expires");
+    assert_eq!(
+        only_diagnostic("lock L\nA acquire L\n10s lock expires").code().as_text(),
+        "lock-expires"
+    );
     assert_eq!(Document::parse("lock expires\nA acquire expires").diagnostics, []);
 }
 
@@ -238,7 +242,7 @@ fn a_request_that_cannot_be_lost_names_those_that_can() {
     let steps = ["raise lost", "raise S reply lost", "read delay 2s", "read S lost", "mint lost"];
     for step in steps {
         let error = only_diagnostic(&RAISE_LOST.replace("raise lost", step));
-        assert_eq!((error.code(), &error.fix), ("arrives-at-once", &None), "{step}");
+        assert_eq!((error.code().as_text(), &error.fix), ("arrives-at-once", &None), "{step}");
         assert!(error.message(Lang::En).contains("only acquire, renew, release, write and retry"));
     }
     assert_eq!(Document::parse("lock L\nstore lost\nB raise lost").diagnostics, []);

@@ -3,7 +3,7 @@
 use crate::{random, support::fixtures};
 use fencelab::{
     edit::{drag::handles, suggestion::suggestions},
-    explore::explore,
+    explore::report,
     ids::{ClientId, LockId, StoreId},
     program::{Document, is_program},
     run,
@@ -252,9 +252,9 @@ fn what_we_write_has_its_names_in_quotes() {
         0s \"Client 1\" acquire \"the lock\"\n1s \"Client 1\" write \"x\" to \"a b\" row \"r 1\" under \"the lock\"\n\
         20s \"Client 2\" acquire \"the lock\"\n21s \"Client 2\" write \"y\" to \"a b\" row \"r 1\" under \"the lock\"\n";
     let parsed = parse(text);
-    let report = explore(&parsed, Default::default(), &mut |_| ControlFlow::Continue(()))
+    let found = report(&parsed, Default::default(), &mut |_| ControlFlow::Continue(()))
         .expect("it has a report");
-    let example = &report.broken[0].text;
+    let example = &found.broken[0].text;
     assert!(example.contains("\"Client 1\" pause") && !example.contains("title"), "{example}");
     assert!(passes(example), "{example}");
     let words = complete(&format!("22s \n{text}"), 4).expect("a name").words;
@@ -264,9 +264,9 @@ fn what_we_write_has_its_names_in_quotes() {
     assert!(is_program(program));
     let own = Document::parse(program).timeline().into_owned();
     assert_eq!(own.timeline.cast.clients, ["w 1", "w 2"]);
-    let report = explore(&parse(program), Default::default(), &mut |_| ControlFlow::Continue(()))
+    let found = report(&parse(program), Default::default(), &mut |_| ControlFlow::Continue(()))
         .expect("it has a report");
-    assert!(passes(&report.broken[0].text));
+    assert!(passes(&found.broken[0].text));
 }
 
 /// The same timeline with a space in each name, a note on each line, and a title.

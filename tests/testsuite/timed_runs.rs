@@ -174,7 +174,7 @@ fn harm_in_real_time(
     (0..RUNS).find_map(|_| {
         let real = RealTime::run(parsed.program().expect("it has no errors"), options, fault, dice);
         let headline = Headline::of(&parse(&real.text), &real.run);
-        let is_broken = if parsed.scene().goals().is_empty() {
+        let is_broken = if parsed.scene().timeline.goals.is_empty() {
             headline.impact() == Impact::Harm || real.is_stuck
         } else {
             headline.as_text() == "goal-missed"

@@ -5,8 +5,8 @@ mod programs;
 mod retyped;
 
 use fencelab::{
-    program::{Diagnostic, Document},
-    timeline::{Severity, complete, decode, format, parse},
+    program::Document,
+    timeline::{Diagnostic, Severity, complete, decode, format, parse},
     wording::Lang,
 };
 use std::{fs, path::Path};

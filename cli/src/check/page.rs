@@ -5,9 +5,9 @@ use crate::{Answer, UNMET, UNREADABLE, explore::STOPPED, files, sql};
 use fencelab::{
     explore::{Explorer, Options},
     printable::visible,
-    program::{Diagnostic, Document},
+    program::Document,
     say,
-    timeline::Severity,
+    timeline::{Diagnostic, Severity},
     wording::Lang,
 };
 use fencelab_diagram::controls::element_setup;

@@ -37,7 +37,7 @@ struct Explored<'a> {
 
 #[derive(Serialize)]
 struct Example<'a> {
-    property: &'static str,
+    problem: &'static str,
     says: String,
     text: &'a str,
 }
@@ -61,7 +61,7 @@ pub(super) fn explored<'a>(
     lang: Lang,
 ) -> String {
     let example = |it: &'a Finding| Example {
-        property: it.problem.as_text(),
+        problem: it.problem.as_text(),
         says: words::finding(it, lang),
         text: &it.text,
     };

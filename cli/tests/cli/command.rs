@@ -98,14 +98,14 @@ fn json_has_a_version_and_tokens_as_decimal_strings() {
     let text = "lock L  tokens from 9007199254740993\nA acquire -> token=9007199254740993\n";
     let (code, out, _) = fencelab(&["run", "-", "--json"], text);
     assert_eq!(code, Some(0));
-    assert!(out.starts_with("{\n  \"version\": 1,\n"), "{out}");
+    assert!(out.starts_with("{\n  \"version\": 2,\n"), "{out}");
     let json: serde_json::Value = serde_json::from_str(&out).expect("it is JSON");
     let grant = &json["run"]["events"][0]["grant"];
     assert_eq!(grant["token"], "9007199254740993");
     assert_eq!(grant["expiresAt"], 10_000);
     let (code, out, _) = fencelab(&["run", "-", "--json"], "A flies\n");
     assert_eq!(code, Some(2));
-    assert!(out.starts_with("{\n  \"version\": 1,\n"), "{out}");
+    assert!(out.starts_with("{\n  \"version\": 2,\n"), "{out}");
     let json: serde_json::Value = serde_json::from_str(&out).expect("it is JSON");
     assert_eq!(json["diagnostics"][0]["code"], "unknown-action");
 }

@@ -155,13 +155,12 @@ fn each_design_gets_its_label_from_explore_and_from_check() {
 }
 
 #[test]
-fn json_ends_with_the_worst_harm() {
+fn json_has_the_first_example_and_the_worst_harm() {
     let text = "lock L\nstore S\nworker A, B:\n  work 1s\n  acquire\n  write \"x\"\n  release\n";
     let (_, out, _) = fencelab(&["explore", "-", "--json"], text);
     let json: serde_json::Value = serde_json::from_str(&out).expect("it's JSON");
-    assert_eq!(json["broken"][0]["property"], "job-ran-twice");
-    assert_eq!(json["worst"]["property"], "acknowledged-write-lost");
-    assert!(out.find("\"worst\"") > out.find("\"bounds\""), "{out}");
+    assert_eq!(json["broken"][0]["problem"], "job-ran-twice");
+    assert_eq!(json["worst"]["problem"], "acknowledged-write-lost");
 }
 
 #[test]

@@ -22,7 +22,7 @@ use crate::{
         ast::{Action, Statement, Timeline},
         parse, spell_name,
     },
-    verdict::missed_goal,
+    verdict::MissedGoal,
 };
 use lines::{Writer, holder};
 use times::{Order, Timing};
@@ -113,7 +113,7 @@ fn confirmed(order: &Order, pace: Pace, is_right: &impl Fn(Marks) -> bool) -> Op
                 let parsed = parse(&writer.text(always_paused));
                 let run = run(&parsed.timeline);
                 if parsed.is_readable()
-                    && run.all_passed()
+                    && run.unmet_expectations().next().is_none()
                     && is_right(marks::of_run(&parsed, &run))
                     && follows(order, &parsed, &run)
                 {
@@ -188,9 +188,9 @@ fn follows(order: &Order, parsed: &Parsed, run: &Run) -> bool {
 /// The text, with an expectation for the value that violates a goal.
 pub(super) fn with_goal(parsed: &Parsed, run: &Run) -> String {
     let timeline = &parsed.timeline;
-    let missed =
-        parsed.goals().iter().find_map(|it| Some((it, missed_goal(it, timeline, &run.events)?)));
-    let Some((goal, (at, held))) = missed else { return parsed.text().to_owned() };
+    let Some(&MissedGoal { ref goal, value: held, at, .. }) = run.missed_goals.first() else {
+        return parsed.text().to_owned();
+    };
     let has_it = |at| run.moment(at).row(goal.store, goal.row).value == held;
     let at = match (has_it(Ms::MAX), has_it(at)) {
         (true, _) => String::new(),

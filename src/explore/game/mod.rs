@@ -133,15 +133,9 @@ impl Game {
     }
 
     /// The explorer's answer about what's at stake. It also tries what a player can't, such as a message that's on its way
-    /// while another worker acts.
+    /// while another worker acts. The search stops after `states_max` states.
     #[must_use]
-    pub fn answer(&self) -> Answer {
-        self.answer_within(Options::default().states_max)
-    }
-
-    /// [`Self::answer`], from a search that stops after this many states.
-    #[must_use]
-    pub fn answer_within(&self, states_max: u32) -> Answer {
+    pub fn answer(&self, states_max: u32) -> Answer {
         let mut world = self.world(Reductions::ALL);
         world.rules.options.states_max = states_max;
         let stake = self.terms.stake.mark();

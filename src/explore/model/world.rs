@@ -166,7 +166,7 @@ impl<'s> World<'s> {
                 let value = machines[goal.store.index()].row(goal.row).value;
                 !goal.comparison.holds(value, &scenario.timeline.cast)
             };
-            let missed = || scenario.goals.iter().filter(is_missed);
+            let missed = || scenario.timeline.goals.iter().filter(is_missed);
             self.miss_goal.push([missed().any(|it| it.always), missed().next().is_some()]);
         }
         number

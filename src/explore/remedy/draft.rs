@@ -57,8 +57,8 @@ impl Draft {
 
     /// Where goals say what matters, a job without a name only stands for time that passes.
     pub(super) fn allows_overlap(&self) -> bool {
-        let Scenario { goals, steps, .. } = self.scenario();
-        !goals.is_empty()
+        let Scenario { timeline, steps, .. } = self.scenario();
+        !timeline.goals.is_empty()
             && steps.iter().all(|step| step.job().is_none_or(|job| job.task.is_none()))
     }
 

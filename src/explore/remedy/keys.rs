@@ -3,7 +3,6 @@
 
 use super::draft::Draft;
 use crate::{
-    explore::scenario::Scenario,
     ids::Value,
     store::Policy,
     timeline::{Edit, ast::Write},
@@ -39,12 +38,13 @@ pub(super) fn for_equal_writes(draft: &Draft) -> Vec<Edit> {
 }
 
 fn is_allowed_once(draft: &Draft, write: &Write) -> bool {
-    let Scenario { timeline, goals, .. } = draft.scenario();
+    let timeline = &draft.scenario().timeline;
     let start = timeline.stores[write.store.index()].data.iter().find(|(row, _)| *row == write.row);
     let start = start.map_or(0, |(_, value)| value.number());
     let twice = Value::Number(start.saturating_add(write.value.number().saturating_mul(2)));
 
-    let mut own = goals.iter().filter(|goal| goal.store == write.store && goal.row == write.row);
+    let mut own =
+        timeline.goals.iter().filter(|goal| goal.store == write.store && goal.row == write.row);
     write.adds && own.any(|goal| !goal.comparison.holds(Some(twice), &timeline.cast))
 }
 

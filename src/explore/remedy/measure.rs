@@ -1,8 +1,8 @@
 //! The changes that a remedy is made of.
 
-use super::{claim, draft::Draft, keys};
+use super::{claim, draft::Draft, fence, keys};
 use crate::{
-    explore::{denial::unguarded_lines, fix, options::Options},
+    explore::{denial::unguarded_lines, options::Options},
     store::Policy,
     time::Ms,
     timeline::{
@@ -46,7 +46,8 @@ impl Measure {
     /// The measures worth trying, in the order in which they're preferred and applied.
     pub(super) fn all(draft: &Draft, options: Options) -> Vec<Self> {
         let scenario = draft.scenario();
-        let limit = draft.writes().find_map(|(_, write)| lower_limit(write, &scenario.goals));
+        let limit =
+            draft.writes().find_map(|(_, write)| lower_limit(write, &scenario.timeline.goals));
         let has_unnamed_job =
             scenario.steps.iter().any(|step| step.job().is_some_and(|job| job.task.is_none()));
         let all = [
@@ -98,9 +99,9 @@ impl Measure {
             }
             Self::NoCache => without(draft, steps, &["from", "cache"]),
             Self::Version => versions(draft),
-            Self::Fence => return draft.changed_to(&fix::check(&draft.parsed).0),
+            Self::Fence => return draft.changed_to(&fence::check(&draft.parsed).0),
             Self::Raise | Self::Consensus if !has_fence => return None,
-            Self::Raise => return draft.changed_to(&fix::raise(&draft.parsed).0),
+            Self::Raise => return draft.changed_to(&fence::raise(&draft.parsed).0),
             Self::Keys => keys::for_repeats(draft),
             Self::SharedKeys => keys::for_equal_writes(draft),
             Self::Consensus => {
@@ -194,7 +195,8 @@ fn atomic_sums(draft: &Draft) -> Vec<Edit> {
 
 fn lower_limits(draft: &Draft) -> Vec<Edit> {
     let edits = draft.writes().filter(|(_, write)| !write.from_read).filter_map(|(line, write)| {
-        draft.append(line, &format!("min {}", lower_limit(write, &draft.scenario().goals)?))
+        draft
+            .append(line, &format!("min {}", lower_limit(write, &draft.scenario().timeline.goals)?))
     });
     edits.collect()
 }

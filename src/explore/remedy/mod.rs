@@ -2,6 +2,7 @@
 
 mod claim;
 mod draft;
+mod fence;
 mod keys;
 mod measure;
 
@@ -9,10 +10,12 @@ pub(crate) use measure::Measure;
 
 use super::{
     answer::{Answer, Problem, Reason, Report},
-    fix::Fix,
     options::Explorer,
 };
-use crate::timeline::{Parsed, ast::Property};
+use crate::{
+    ids::{ClientId, StoreId},
+    timeline::{Parsed, ast::Property, parse},
+};
 use draft::Draft;
 use std::{collections::VecDeque, ops::ControlFlow};
 
@@ -23,7 +26,7 @@ const MEASURES_MAX: usize = 4;
 const CANDIDATES_MAX: usize = 64;
 
 /// For the same reason, their searches share this many states.
-const STATES_MAX: u32 = 100_000;
+const SHARED_STATES_MAX: u32 = 100_000;
 
 /// A changed text that the explorer has found safe. [`wording::remedy`](crate::wording::remedy) says what has changed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,25 +39,34 @@ pub struct Remedy {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum RemedyChange {
-    Fence(Fix),
-    Measures { measures: Vec<Measure>, becomes_program: bool, may_overlap: bool },
+    /// These stores now accept `token >= seen`, and these clients raise the watermark before they read.
+    Fence {
+        stores: Vec<StoreId>,
+        clients: Vec<ClientId>,
+    },
+    Measures {
+        measures: Vec<Measure>,
+        becomes_program: bool,
+        may_overlap: bool,
+    },
 }
 
 impl Explorer {
-    /// Like [`Self::fix`]. If a fence isn't enough, it also tries lower limits, idempotency keys, version checks and
-    /// more. `None` if it finds nothing that is safe under this explorer's options.
+    /// A small change that makes the text safe: a fence or, if that isn't enough, lower limits, idempotency keys,
+    /// version checks and more. `None` if it finds nothing that is safe under this explorer's options.
+    #[doc(hidden)]
     pub fn remedy(
         self,
         parsed: &Parsed,
         progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
     ) -> Option<Remedy> {
-        let states_left = self.options.states_max.min(STATES_MAX);
+        let states_left = self.options.states_max.min(SHARED_STATES_MAX);
         let mut trial = Trial { explorer: self, progress, states_left };
         let original = Draft::new(parsed.text())?;
-        if !has_denial_to_mend(&original)
-            && let Some(fix) = self.fix(parsed, &mut |states| trial.tell(states))
-        {
-            return Some(Remedy { text: fix.text.clone(), change: RemedyChange::Fence(fix) });
+        // Without tokens, a fence would only be safe because it rejects everything.
+        let can_be_fenced = original.scenario().has_tokens() && !has_denial_to_mend(&original);
+        if can_be_fenced && let Some(remedy) = trial.smallest_fence(parsed) {
+            return Some(remedy);
         }
         trial.fewest_measures(&original)
     }
@@ -68,6 +80,31 @@ struct Trial<'p> {
 }
 
 impl Trial<'_> {
+    /// Tries raising the watermark, then checking tokens, then both. Each search has the explorer's own limit.
+    fn smallest_fence(&mut self, parsed: &Parsed) -> Option<Remedy> {
+        let (raised, clients) = fence::raise(parsed);
+        let (checked, stores) = fence::check(parsed);
+        let (both, clients_of_both) = fence::raise(&parse(&checked));
+        let candidates = [
+            (raised, RemedyChange::Fence { stores: Vec::new(), clients }),
+            (checked, RemedyChange::Fence { stores: stores.clone(), clients: Vec::new() }),
+            (both, RemedyChange::Fence { stores, clients: clients_of_both }),
+        ];
+
+        let explorer = self.explorer;
+        for (text, change) in candidates {
+            if text == parsed.text() {
+                continue;
+            }
+            let report = explorer.report(&parse(&text), &mut |states| self.tell(states));
+            if report.is_some_and(|report| report.answer == Answer::Safe && report.harm.is_empty())
+            {
+                return Some(Remedy { text, change });
+            }
+        }
+        None
+    }
+
     /// Tries each measure, then each pair, and so on.
     fn fewest_measures(&mut self, original: &Draft) -> Option<Remedy> {
         let all = Measure::all(original, self.explorer.options);

@@ -11,8 +11,8 @@ use crate::{
     timeline::{
         Parsed,
         ast::{
-            Action, Ask, AskKind, ClientFault, Goal, Job, Line, LockFault, Span, Statement,
-            StoreFault, Timeline, When,
+            Action, Ask, AskKind, ClientFault, Job, Line, LockFault, Span, Statement, StoreFault,
+            Timeline, When,
         },
     },
     token::TokenSource,
@@ -42,7 +42,6 @@ pub(crate) struct Scenario {
     pub(crate) text: String,
     /// The lines of the text that aren't statements: how each example begins.
     pub(crate) scene: String,
-    pub(crate) goals: Vec<Goal>,
     /// The steps of the text, a crash for each client, the faults of locks and stores that may be added, and then the
     /// steps that stand in for unanswered ones.
     pub(crate) steps: Vec<Step>,
@@ -87,7 +86,6 @@ impl Scenario {
         let stores = timeline.stores.iter_mut();
         let after = stores.map(|it| it.forwards.as_mut()?.after.replace(given(LATER)));
         let forwards_after = after.map(|it| it.map_or(Ms::ZERO, |it| it.value)).collect();
-        let (goals, scripts) = (parsed.goals().to_vec(), Vec::new());
         let mut scenario = Self {
             is_program: false,
             may_lose_answers: false,
@@ -95,13 +93,12 @@ impl Scenario {
             slow_listeners: Vec::new(),
             text: parsed.text().to_owned(),
             scene,
-            goals,
             steps,
             own_steps,
             service_faults,
             timeline,
             forwards_after,
-            scripts,
+            scripts: Vec::new(),
         };
         for code in codes {
             scenario.scripts.push(scenario.script(code));

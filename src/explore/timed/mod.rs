@@ -195,7 +195,14 @@ fn fault_may_shift(fault: LockFault, deadline: Deadline) -> bool {
             Deadline::Lease { node: Some(index), .. } => node as usize == index + 1,
             _ => false,
         },
-        _ => false,
+        LockFault::Revoke
+        | LockFault::Snapshot
+        | LockFault::Skip { .. }
+        | LockFault::Reset
+        | LockFault::Restart
+        | LockFault::Split
+        | LockFault::Heal
+        | LockFault::NodeCrash { .. } => false,
     }
 }
 

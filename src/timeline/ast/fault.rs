@@ -5,6 +5,7 @@ use crate::{
     ids::{Cast, LockId, RowId, StoreId},
     time::Ms,
     timeline::words::{Spanned, spell_name},
+    word::words,
 };
 
 /// A fault of a client.
@@ -137,7 +138,46 @@ pub enum StoreFault {
     },
 }
 
+words! {
+    /// The keyword of each [`LockFault`]. The parser and the editor know a fault from this list.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+    #[expect(missing_docs, reason = "`LockFault` describes each")]
+    pub enum LockFaultKind;
+
+    Revoke = "revoke",
+    Failover = "failover",
+    Snapshot = "snapshot",
+    Restore = "restore",
+    Skip = "skip",
+    Reset = "reset",
+    Restart = "restart",
+    Split = "split",
+    Heal = "heal",
+    Clock = "clock",
+    NodeCrash = "node crash",
+    NodeClock = "node clock",
+}
+
 impl LockFault {
+    /// Its keyword.
+    #[must_use]
+    pub fn kind(self) -> LockFaultKind {
+        match self {
+            Self::Revoke => LockFaultKind::Revoke,
+            Self::Failover { .. } => LockFaultKind::Failover,
+            Self::Snapshot => LockFaultKind::Snapshot,
+            Self::Restore { .. } => LockFaultKind::Restore,
+            Self::Skip { .. } => LockFaultKind::Skip,
+            Self::Reset => LockFaultKind::Reset,
+            Self::Restart => LockFaultKind::Restart,
+            Self::Split => LockFaultKind::Split,
+            Self::Heal => LockFaultKind::Heal,
+            Self::Clock { .. } => LockFaultKind::Clock,
+            Self::NodeCrash { .. } => LockFaultKind::NodeCrash,
+            Self::NodeClock { .. } => LockFaultKind::NodeClock,
+        }
+    }
+
     /// The fault as written in the timeline language.
     #[must_use]
     pub fn to_text(self) -> String {
@@ -173,7 +213,34 @@ impl LockFault {
     }
 }
 
+words! {
+    /// The keyword of each [`StoreFault`]. The parser and the editor know a fault from this list.
+    #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+    #[expect(missing_docs, reason = "`StoreFault` describes each")]
+    pub enum StoreFaultKind;
+
+    Snapshot = "snapshot",
+    Restore = "restore",
+    Collect = "collect",
+    Delete = "delete",
+    Restart = "restart",
+    Slow = "slow",
+}
+
 impl StoreFault {
+    /// Its keyword.
+    #[must_use]
+    pub fn kind(self) -> StoreFaultKind {
+        match self {
+            Self::Snapshot => StoreFaultKind::Snapshot,
+            Self::Restore { .. } => StoreFaultKind::Restore,
+            Self::Collect { .. } => StoreFaultKind::Collect,
+            Self::Delete { .. } => StoreFaultKind::Delete,
+            Self::Restart => StoreFaultKind::Restart,
+            Self::Slow { .. } => StoreFaultKind::Slow,
+        }
+    }
+
     /// The fault as written in the timeline language.
     #[must_use]
     pub fn to_text(self, cast: &Cast) -> String {

@@ -15,20 +15,13 @@ mod timeline;
 
 pub use action::{Action, Ask, AskKind, Guarded, Job, ReadHow, TokenChoice, Travel, Write};
 pub use claims::{Claim, DenialKind, Expect, Expected, FinalClaim, ReasonKind};
-pub use fault::{ClientFault, LockFault, Peer, StoreFault};
+pub use fault::{ClientFault, LockFault, LockFaultKind, Peer, StoreFault, StoreFaultKind};
 pub use goal::{Comparison, Goal};
 pub use property::Property;
 pub use scene::{ClientSpec, Forward, LockSpans, LockSpec, StoreSpans, StoreSpec};
 pub use timeline::{Line, Statement, Timeline, When};
 
 pub(crate) use crash::{UNTIL_THE_END, lasts_until_the_end, settle_crashes};
+pub(crate) use timeline::Misspelling;
 
 pub use super::words::{Span, Spanned};
-
-/// An earlier name of [`LockFault`].
-#[deprecated(note = "use `ast::LockFault`")]
-pub type LockEvent = LockFault;
-
-/// An earlier name of [`StoreFault`].
-#[deprecated(note = "use `ast::StoreFault`")]
-pub type StoreEvent = StoreFault;

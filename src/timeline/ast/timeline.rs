@@ -4,6 +4,7 @@ use super::{
     action::Action,
     claims::{Claim, Expect, Expected},
     fault::{ClientFault, LockFault, StoreFault},
+    goal::Goal,
     scene::{ClientSpec, LockSpec, StoreSpec},
 };
 use crate::{
@@ -19,18 +20,36 @@ pub struct Timeline {
     /// The names it uses.
     pub cast: Cast,
     /// Settings of the clients, by [`ClientId`].
+    #[doc(hidden)]
     pub clients: Vec<ClientSpec>,
     /// Settings of the locks, by [`LockId`].
+    #[doc(hidden)]
     pub locks: Vec<LockSpec>,
     /// Settings of the stores, by [`StoreId`].
+    #[doc(hidden)]
     pub stores: Vec<StoreSpec>,
     /// How long after the previous line a line with an ordinal label (`t3`) or no label starts. 1 s
     /// unless the text has a `step` line.
+    #[doc(hidden)]
     pub step: Ms,
     /// The statements, in text order.
+    #[doc(hidden)]
     pub lines: Vec<Line>,
     /// The `expect …` lines, checked at the end of the run.
+    #[doc(hidden)]
     pub expects: Vec<Expect>,
+    /// The `always` and `finally` lines, in text order.
+    #[doc(hidden)]
+    pub goals: Vec<Goal>,
+    /// The first name that looks like a slip for another.
+    pub(crate) misspelling: Option<Misspelling>,
+}
+
+/// A name that was probably meant to be another. Until it's repaired, a good ending may be due to the mistake.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Misspelling {
+    pub(crate) typed: String,
+    pub(crate) meant: String,
 }
 
 /// When a statement starts.
@@ -82,19 +101,26 @@ pub enum Statement {
 
 impl Timeline {
     /// Whether all rows of the store share one watermark.
+    #[doc(hidden)]
     #[must_use]
     pub fn shares_watermark(&self, store: StoreId) -> bool {
         self.stores.get(store.index()).is_some_and(|spec| spec.scope == Scope::Shared)
     }
 
     /// The lock itself or, for one half of a split lock, the whole lock.
+    #[doc(hidden)]
     #[must_use]
     pub fn whole(&self, lock: LockId) -> LockId {
         self.locks.get(lock.index()).and_then(|spec| spec.half_of).unwrap_or(lock)
     }
 
+    /// The goals about a row that no line writes. Nothing could make a run miss them by its order.
+    pub(crate) fn unwritten_goals(&self) -> impl Iterator<Item = &Goal> {
+        self.goals.iter().filter(|goal| !self.writes_to(goal.store, goal.row))
+    }
+
     /// Whether some line writes to this row, itself or through a store that forwards.
-    pub(crate) fn writes_to(&self, store: StoreId, row: RowId) -> bool {
+    fn writes_to(&self, store: StoreId, row: RowId) -> bool {
         self.lines.iter().flat_map(Line::written_rows).any(|(target, target_row)| {
             let behind = self.stores[target.index()].forwards.map(|forward| forward.to);
             target_row == row && (target == store || behind == Some(store))

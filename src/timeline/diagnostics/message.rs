@@ -1,10 +1,10 @@
 //! Puts a diagnostic into words: its message, its help and the label of its fix.
 
-use super::{cause::Cause, general::general_message, specific::cause_message};
+use super::problems::problem_message;
 use crate::{
     lang::{Lang, pick, say},
     timeline::{
-        grammar::{Diagnostic, Problem, Quote, Severity},
+        grammar::{Code, Diagnostic, Problem, Quote},
         words::Edit,
     },
 };
@@ -13,21 +13,26 @@ impl Diagnostic {
     /// What is wrong.
     #[must_use]
     pub fn message(&self, lang: Lang) -> String {
-        let [message, _] = message_and_help(&self.problem, self.severity, lang);
+        let [message, _] = self.problem.told(lang);
         message
     }
 
     /// How to fix it.
     #[must_use]
     pub fn help(&self, lang: Lang) -> String {
-        let [_, help] = message_and_help(&self.problem, self.severity, lang);
+        let [_, help] = self.problem.told(lang);
         help
     }
 
     /// The label of the button that applies the fix.
     #[must_use]
     pub fn fix_label(&self, lang: Lang) -> Option<String> {
-        self.fix.as_ref().map(|fix| fix_label(fix, lang))
+        let fix = self.fix.as_ref()?;
+        // That fix spans from the first write to the last, which is too long to quote.
+        if matches!(self.code(), Code::NoVersionSent | Code::ReadNotUsed | Code::BlindWrite) {
+            return Some(say!(lang, zh: "加上“from read”", en: "add `from read`"));
+        }
+        Some(edit_label(fix, lang))
     }
 }
 
@@ -35,30 +40,11 @@ impl Problem {
     /// The message: what is wrong, and how to fix it.
     #[must_use]
     pub fn told(&self, lang: Lang) -> [String; 2] {
-        match Cause::of(self) {
-            Some(cause) => cause_message(cause, lang),
-            None => general_message(self, lang),
-        }
+        problem_message(self, lang)
     }
 }
 
-/// The message and the help for a problem of this severity.
-pub(crate) fn message_and_help(problem: &Problem, severity: Severity, lang: Lang) -> [String; 2] {
-    match (problem, severity) {
-        (Problem::NameTaken { name, .. }, Severity::Warning) => [
-            say!(lang,
-                zh: "这个名字和“{name}”只有大小写、全角半角或Unicode形式不同",
-                en: "this name and `{name}` differ only in case, width or Unicode form"),
-            say!(lang,
-                zh: "它们算两个名字。如果指的是同一个，写成一样的",
-                en: "they count as two names; if you mean one, spell both the same"),
-        ],
-        _ => problem.told(lang),
-    }
-}
-
-/// The label of the button that applies this fix.
-pub(crate) fn fix_label(fix: &Edit, lang: Lang) -> String {
+fn edit_label(fix: &Edit, lang: Lang) -> String {
     // A fix for several lines is too long to quote whole.
     if let Some((first, _)) = fix.text.trim().split_once('\n') {
         let first = Quote::from(first.trim());

@@ -1,18 +1,15 @@
 //! The third stage: from the grammar's problems to diagnostics that help.
 //!
-//! [`parse`] runs the grammar and, if that finds errors, the repairs. A diagnostic is put into words only when it's
-//! shown: by `specific` if its `cause` is known, and by `general` otherwise.
+//! [`parse`] runs the grammar and, if that finds errors, the repairs. A diagnostic is put into words only when it's shown.
 
-mod cause;
 mod diagnose;
-mod general;
+mod habits;
 mod message;
+mod mistakes;
+mod problems;
 mod repair;
 mod repetition;
-mod specific;
-mod token_words;
 
 pub use diagnose::parse;
 
-pub(crate) use message::{fix_label, message_and_help};
 pub(crate) use repair::repairs_in_program;

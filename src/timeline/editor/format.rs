@@ -27,7 +27,7 @@ pub fn format(text: &str) -> String {
 
     let mut formatted = Vec::new();
     for (number, (layout, source)) in (0..).zip(layouts.iter().zip(sources)) {
-        let is_goal = parsed.goals().binary_search_by_key(&number, |goal| goal.line).is_ok();
+        let is_goal = parsed.timeline.goals.binary_search_by_key(&number, |goal| goal.line).is_ok();
         let line = if parsed.has_error(number) {
             source.trim_end().to_owned()
         } else if is_goal {

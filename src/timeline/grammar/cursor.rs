@@ -6,6 +6,7 @@ mod amount;
 
 use super::{
     error::{Diagnostic, ParseError, error_at},
+    habit::Habit,
     name_kind::NameKind,
     problem::Problem,
     quote::Quote,
@@ -221,7 +222,7 @@ impl<'t> Cursor<'t> {
         match self.kind() {
             Some(PieceKind::Word) => Ok(self.take()),
             Some(PieceKind::Quoted) => self.value(&[]).map(|_| here),
-            _ => Err(error_at(Problem::MissingName { kind: kind.as_text() }, here)),
+            _ => Err(error_at(Problem::MissingName { kind }, here)),
         }
     }
 
@@ -275,20 +276,20 @@ impl<'t> Cursor<'t> {
         let Some(last) = self.pieces.last() else { return Ok(()) };
         let here = self.peek();
         let rest = here.span.to(last.span);
-        let problem = Problem::Leftover { text: rest.of(self.text).into() };
+        let problem = leftover(here.text, rest.of(self.text));
         // More than one word, a number or a value says something, and a fix mustn't drop that.
         let is_noise = self.pieces.len() == 1
             && self.kind() != Some(PieceKind::Quoted)
             && !carries_meaning(here.text);
         let gap = Span { start: self.end, end: rest.end };
-        let leftover = Diagnostic::new(problem, here.line, rest);
-        Err(leftover.with_fix_if_any(gap, is_noise.then(String::new)).into())
+        let error = Diagnostic::new(problem, here.line, rest);
+        Err(error.with_fix_if_any(gap, is_noise.then(String::new)).into())
     }
 
     /// The diagnostic for a piece that doesn't belong here. Its fix removes the piece.
     pub(crate) fn stray_piece(&self) -> ParseError {
         let here = self.peek();
-        let problem = Problem::Leftover { text: here.text.into() };
+        let problem = leftover(here.text, here.text);
         let stray = Diagnostic::at(problem, here);
         let Some(next) = self.pieces.get(1) else {
             return stray.with_fix(Span { start: self.end, end: here.span.end }, "").into();
@@ -388,11 +389,22 @@ impl<'t> Cursor<'t> {
 
     /// The same, if more than the next word is missing: `example` shows what.
     pub(super) fn unknown_setting_like(&self, known: &[&str], example: &str) -> ParseError {
-        self.unknown_word(known, |word| Problem::UnknownSetting { word, known: example.into() })
+        self.unknown_word(known, |word| match Habit::of_stray_word(&word) {
+            Some(habit) => habit.into(),
+            None => Problem::UnknownSetting { word, known: example.into() },
+        })
     }
 
     pub(crate) fn unknown_action(&self, known: &[&str], example: &str) -> ParseError {
         self.unknown_word(known, |word| Problem::UnknownAction { word, known: example.into() })
+    }
+}
+
+/// The problem of a `text` that doesn't belong, and begins with `first_word`.
+fn leftover(first_word: &str, text: &str) -> Problem {
+    match Habit::of_stray_word(first_word) {
+        Some(habit) => habit.into(),
+        None => Problem::Leftover { text: text.into() },
     }
 }
 

@@ -1,6 +1,6 @@
-//! What the grammar reports about a line: its problem, where that is, and a fix for a single word.
+//! The diagnostic of timelines and programs: a problem, where that is, and a fix.
 
-use super::problem::{Code, Problem};
+use super::problem::{Code, Mistake, Problem};
 use crate::timeline::words::{Edit, Span, Word};
 
 /// How severe a diagnostic is.
@@ -16,10 +16,10 @@ pub enum Severity {
 
 /// A problem in the text, with its span and, if possible, a fix.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
 pub struct Diagnostic {
     /// What is wrong.
-    #[cfg_attr(feature = "serde", serde(flatten))]
+    #[doc(hidden)]
     pub problem: Problem,
     /// How severe it is.
     pub severity: Severity,
@@ -33,33 +33,58 @@ pub struct Diagnostic {
 
 impl Diagnostic {
     /// An error without a fix.
-    #[must_use]
-    pub fn new(problem: Problem, line: u32, span: Span) -> Self {
+    pub(crate) fn new(problem: Problem, line: u32, span: Span) -> Self {
         Self { problem, severity: Severity::Error, span, line, fix: None }
     }
 
     /// An error at this word, without a fix.
-    pub(super) fn at(problem: Problem, word: Word) -> Self {
-        Self::new(problem, word.line, word.span)
+    pub(crate) fn at(problem: impl Into<Problem>, word: Word) -> Self {
+        Self::new(problem.into(), word.line, word.span)
     }
 
-    /// A warning without a fix.
-    pub(super) fn warning(problem: Problem, line: u32, span: Span) -> Self {
-        Self { severity: Severity::Warning, ..Self::new(problem, line, span) }
+    /// An error whose message may quote this word.
+    pub(crate) fn of_mistake(mistake: Mistake, word: Word) -> Self {
+        Self::at(Problem::Mistake(mistake, word.text.into()), word)
+    }
+
+    pub(crate) fn into_warning(self) -> Self {
+        Self { severity: Severity::Warning, ..self }
     }
 
     /// Adds a fix that replaces `span` with `text`.
-    #[must_use]
-    pub fn with_fix(mut self, span: Span, text: impl Into<String>) -> Self {
-        self.fix = Some(Edit { span, text: text.into() });
-        self
+    pub(crate) fn with_fix(self, span: Span, text: impl Into<String>) -> Self {
+        self.with_fix_if_any(span, Some(text.into()))
     }
 
     /// Adds a fix, if one is known.
-    #[must_use]
-    pub fn with_fix_if_any(mut self, span: Span, text: Option<String>) -> Self {
+    pub(crate) fn with_fix_if_any(mut self, span: Span, text: Option<String>) -> Self {
         self.fix = text.map(|text| Edit { span, text });
         self
+    }
+
+    /// Adds a fix that replaces the diagnostic's own span, if it's known what was meant.
+    pub(crate) fn meaning(self, meant: Option<&str>) -> Self {
+        let span = self.span;
+        self.with_fix_if_any(span, meant.map(str::to_owned))
+    }
+
+    /// Whether it warns that a valid text probably tells another story than its author meant. The
+    /// verdict is then about that other story. An author may have meant it, too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_pitfall(&self) -> bool {
+        matches!(
+            self.code(),
+            Code::NoVersionSent
+                | Code::ReadNotUsed
+                | Code::FailoverLosesNothing
+                | Code::RevokeFreesNothing
+                | Code::DragChangesNothing
+                | Code::BlindWrite
+                | Code::WatchdogNeverRenews
+                | Code::UnwrittenGoal
+                | Code::MisspeltName
+        )
     }
 
     /// The code of the problem, for display and search.
@@ -84,7 +109,7 @@ impl From<Diagnostic> for ParseError {
 }
 
 /// The diagnostic for a problem at this word.
-pub(super) fn error_at(problem: Problem, word: Word) -> ParseError {
+pub(super) fn error_at(problem: impl Into<Problem>, word: Word) -> ParseError {
     Diagnostic::at(problem, word).into()
 }
 

@@ -90,7 +90,7 @@ pub(super) fn take_drag_marks(lines: &[SourceLine], figure: &mut Figure) -> Vec<
                 figure.drag = Some(Drag::Time(mark.time));
             } else if warnings.len() < DIAGNOSTICS_MAX {
                 let twice = Problem::GivenTwice { word: "drag".into() };
-                warnings.push(Diagnostic::warning(twice, number, mark.keyword));
+                warnings.push(Diagnostic::new(twice, number, mark.keyword).into_warning());
             }
         }
     }

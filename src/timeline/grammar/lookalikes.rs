@@ -5,18 +5,11 @@ use super::{error::Diagnostic, name_kind::NameKind, problem::Problem};
 use crate::{
     ids::ClientId,
     timeline::{
-        ast::{Action, AskKind, Line, Statement},
+        ast::{Action, AskKind, Line, Misspelling, Statement},
         limits::DIAGNOSTICS_MAX,
         words::{NameParts, Span, Word, fold, unquoted},
     },
 };
-
-/// A name that was probably meant to be another. Until it's repaired, a good ending may be due to the mistake.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Misspelling {
-    pub(crate) typed: String,
-    pub(crate) meant: String,
-}
 
 /// The names so far.
 #[derive(Default)]
@@ -69,7 +62,7 @@ impl Name {
     }
 
     fn warning(&self, problem: Problem) -> Diagnostic {
-        Diagnostic::warning(problem, self.line, self.span)
+        Diagnostic::new(problem, self.line, self.span).into_warning()
     }
 
     fn in_place_of(&self, meant: &Self) -> Misspelling {
@@ -152,8 +145,7 @@ impl Lookalikes {
 
 /// Changing a declaration to an earlier name would be an error, so that has no fix.
 fn case_warning(name: &Name, earlier: &Name) -> Diagnostic {
-    let problem =
-        Problem::NameTaken { name: earlier.text.as_str().into(), kind: earlier.kind.as_text() };
+    let problem = Problem::LookalikeName { name: earlier.text.as_str().into() };
     let fix = (earlier.kind == name.kind && !name.is_declared).then(|| earlier.text.clone());
     name.warning(problem).with_fix_if_any(name.span, fix)
 }
@@ -162,7 +154,7 @@ fn slip_warning(typed: &Name, meant: &Name) -> Diagnostic {
     let problem = Problem::MisspeltName {
         word: typed.text.as_str().into(),
         name: meant.text.as_str().into(),
-        kind: typed.kind.as_text(),
+        kind: typed.kind,
     };
     typed.warning(problem).with_fix(typed.span, meant.text.clone())
 }

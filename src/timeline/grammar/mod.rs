@@ -11,6 +11,7 @@ mod error;
 mod expect;
 mod figure;
 mod goal;
+mod habit;
 mod header;
 mod lookalikes;
 mod name_kind;
@@ -24,21 +25,20 @@ mod symbols;
 mod warnings;
 
 pub use error::{Diagnostic, Severity};
+pub use habit::Habit;
+pub use name_kind::NameKind;
 pub use parsed::Parsed;
 pub use parser::parse_as_typed;
-pub use problem::{Code, Problem};
+pub use problem::{Code, Mistake, Problem};
 pub use quote::{QUOTE_CHARS_MAX, Quote};
 
 pub(crate) use cursor::Cursor;
 pub(crate) use error::{ParseError, sort_diagnostics};
 pub(crate) use goal::parse_comparison;
 pub(crate) use header::ALL_SETTINGS;
-pub(crate) use lookalikes::Misspelling;
-pub(crate) use name_kind::NameKind;
 pub(crate) use parser::{Parser, size_error};
 pub(crate) use recorder::{Candidate, CompletionRecorder};
 pub(crate) use statement::{
-    ACTIONS, LOCK_FAULTS, STORE_FAULTS, WORK_OPTIONS, WRITE_OPTIONS, action_parser, fault_list,
-    is_fault, is_subject, parse_lock_name,
+    ACTIONS, WORK_OPTIONS, WRITE_OPTIONS, action_parser, is_fault, is_subject, parse_lock_name,
 };
 pub(crate) use symbols::SymbolTable;

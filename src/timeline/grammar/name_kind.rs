@@ -1,17 +1,14 @@
 //! The kinds of names.
 
-use crate::word::words;
-
-words! {
-    /// What a name belongs to. A `Problem` has its text, since that field is released as a string.
-    #[derive(Clone, Copy, PartialEq, Eq)]
-    pub enum NameKind;
-
-    Client = "client",
-    Lock = "lock",
-    Store = "store",
-    Row = "row",
-    Task = "task",
+/// What a name belongs to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "they're the language's own words")]
+pub enum NameKind {
+    Client,
+    Lock,
+    Store,
+    Row,
+    Task,
     /// Whatever starts a statement: a client, a lock or a store.
-    Subject = "subject",
+    Subject,
 }

@@ -1,11 +1,8 @@
 //! The result of parsing a text.
 
-use super::{
-    error::{Diagnostic, Severity},
-    lookalikes::Misspelling,
-};
+use super::error::{Diagnostic, Severity};
 use crate::timeline::{
-    ast::{Goal, Timeline, figure::Figure},
+    ast::{Timeline, figure::Figure},
     words::{Edit, Piece, Span, apply_respellings},
 };
 
@@ -17,10 +14,9 @@ pub struct Parsed {
     /// The diagnostics, in text order.
     pub diagnostics: Vec<Diagnostic>,
     /// All pieces of the text, without gaps.
+    #[doc(hidden)]
     pub pieces: Vec<Piece>,
-    pub(super) goals: Vec<Goal>,
     pub(super) figure: Figure,
-    pub(crate) misspelling: Option<Misspelling>,
     /// The lines with an error, in order. A repeated mistake has only one diagnostic.
     pub(crate) unreadable_lines: Vec<u32>,
     pub(super) text: String,
@@ -45,24 +41,15 @@ impl Parsed {
         &self.text
     }
 
-    /// Its `always` and `finally` lines, in text order.
-    #[must_use]
-    pub fn goals(&self) -> &[Goal] {
-        &self.goals
-    }
-
-    /// The goals about a row that no line writes. Nothing could make a run miss them by its order.
-    pub(crate) fn unwritten_goals(&self) -> impl Iterator<Item = &Goal> {
-        self.goals.iter().filter(|goal| !self.timeline.writes_to(goal.store, goal.row))
-    }
-
     /// Its title, its question, its notes, and what can be dragged.
+    #[doc(hidden)]
     #[must_use]
     pub fn figure(&self) -> &Figure {
         &self.figure
     }
 
     /// Whether this piece only says something about the [figure](Self::figure), and so nothing about the run.
+    #[doc(hidden)]
     #[must_use]
     pub fn is_about_figure(&self, piece: &Piece) -> bool {
         let spans = &self.figure.spans;
@@ -82,6 +69,7 @@ impl Parsed {
     }
 
     /// Joins the pieces back into the text, byte for byte.
+    #[doc(hidden)]
     #[must_use]
     pub fn print(&self) -> String {
         self.pieces.iter().map(|piece| piece.span.of(&self.text)).collect()
@@ -89,12 +77,14 @@ impl Parsed {
 
     /// The text with the plain spelling of each keyword, number, time, sign and line end, line for line. It means the
     /// same, and has the same names, values and comments.
+    #[doc(hidden)]
     #[must_use]
     pub fn plain_text(&self) -> String {
         apply_respellings(&self.text, &self.pieces, &self.respelled, "")
     }
 
     /// The number of the line that holds this byte, from 0.
+    #[doc(hidden)]
     #[must_use]
     pub fn line_of(&self, byte: u32) -> u32 {
         let after = self.line_starts.partition_point(|start| *start <= byte);
@@ -102,6 +92,7 @@ impl Parsed {
     }
 
     /// The span of a line with its line ending. Lines count from 0.
+    #[doc(hidden)]
     #[must_use]
     pub fn whole_line(&self, line: u32) -> Span {
         let end = Span::new(0, self.text.len()).end;

@@ -186,6 +186,8 @@ impl<'t> Parser<'t> {
             step: self.step.unwrap_or(DEFAULT_STEP),
             lines: self.statements,
             expects: self.expects,
+            goals: self.goals,
+            misspelling,
         };
         settle_crashes(&mut timeline);
 
@@ -198,9 +200,7 @@ impl<'t> Parser<'t> {
             timeline,
             diagnostics,
             pieces,
-            goals: self.goals,
             figure,
-            misspelling,
             unreadable_lines,
             text: self.text.to_owned(),
             line_starts: lines.iter().map(|line| line.start).collect(),

@@ -1,25 +1,42 @@
-//! Every problem that a text can have. Their messages are in `diagnostics/general.rs`.
+//! Every problem that a timeline or a program can have, with its code. Their messages are in `diagnostics/`.
 
-use super::quote::Quote;
+use super::{habit::Habit, name_kind::NameKind, quote::Quote};
 use crate::time::Ms;
 
 macro_rules! problems {
-    ($($(#[$doc:meta])* $name:ident $({ $($field:ident: $type:ty),* })? = $code:literal,)*) => {
+    (
+        $($(#[$doc:meta])* $name:ident $({ $($field:ident: $type:ty),* })? = $code:literal,)*
+        ;
+        $($mistake:ident = $mistake_code:literal,)*
+    ) => {
         crate::word::words! {
-            /// The code of a [`Problem`], for display and search.
+            /// The code of a [`Problem`], which `fencelab explain` takes.
             #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+            #[expect(missing_docs, reason = "`fencelab explain` describes each")]
             pub enum Code;
 
-            $($(#[$doc])* $name = $code,)*
+            $($name = $code,)*
+            $($mistake = $mistake_code,)*
         }
 
         /// What is wrong in a text.
         #[derive(Clone, PartialEq, Eq, Debug)]
-        #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-        #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "code"))]
         #[expect(missing_docs, reason = "the fields are what the messages name")]
         pub enum Problem {
             $($(#[$doc])* $name $({ $($field: $type),* })?,)*
+            /// A warning: the name at the span differs from `name` only in case, width or Unicode form.
+            LookalikeName { name: Quote },
+            /// Something that people often write.
+            Habit(Habit),
+            /// A mistake that only a program can have, or a pitfall, at this word.
+            Mistake(Mistake, Quote),
+        }
+
+        /// A mistake that the grammar of timelines can't see: one in a program, or a pitfall in a valid text.
+        #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+        #[expect(missing_docs, reason = "`fencelab explain` describes each")]
+        pub enum Mistake {
+            $($mistake,)*
         }
 
         impl Problem {
@@ -28,6 +45,9 @@ macro_rules! problems {
             pub fn code(&self) -> Code {
                 match self {
                     $(Self::$name { .. } => Code::$name,)*
+                    Self::LookalikeName { .. } => Code::NameTaken,
+                    Self::Habit(habit) => habit.code(),
+                    $(Self::Mistake(Mistake::$mistake, _) => Code::$mistake,)*
                 }
             }
         }
@@ -42,12 +62,11 @@ problems! {
     /// No such action.
     UnknownAction { word: Quote, known: Quote } = "unknown-action",
     /// A name is missing.
-    MissingName { kind: &'static str } = "missing-name",
+    MissingName { kind: NameKind } = "missing-name",
     /// Not a valid name.
     BadName { word: Quote } = "bad-name",
-    /// The name belongs to something of another kind. As a warning: the name at the span differs from `name` only in
-    /// case, width or Unicode form.
-    NameTaken { name: Quote, kind: &'static str } = "name-taken",
+    /// The name belongs to something of another kind.
+    NameTaken { name: Quote, kind: NameKind } = "name-taken",
     /// Declared twice.
     DeclaredTwice { name: Quote } = "declared-twice",
     /// A setting or option is given twice.
@@ -135,9 +154,80 @@ problems! {
     /// Too many names of one kind.
     TooManyNames { most: usize } = "too-many-names",
     /// A warning: `word` differs from `name` by a slip, and so is a second client, row or task.
-    MisspeltName { word: Quote, name: Quote, kind: &'static str } = "misspelt-name",
+    MisspeltName { word: Quote, name: Quote, kind: NameKind } = "misspelt-name",
     /// `lock expires`, in place of `lease expires`.
     LockExpires = "lock-expires",
     /// An option such as `lost` or `delay`, for a step that always arrives at once.
     ArrivesAtOnce { word: Quote } = "arrives-at-once",
+    ;
+    NoWorker = "no-worker",
+    OutsideWorker = "outside-worker",
+    InsideWorker = "inside-worker",
+    MissingColon = "missing-colon",
+    EmptyBlock = "empty-block",
+    BadIndent = "bad-indent",
+    MixedIndent = "mixed-indent",
+    InlineBlock = "inline-block",
+    StrayElse = "stray-else",
+    StrayBreak = "stray-break",
+    UnknownCondition = "unknown-condition",
+    TimeInProgram = "time-in-program",
+    FaultInProgram = "fault-in-program",
+    ExpectationInProgram = "expectation-in-program",
+    NameInFront = "name-in-front",
+    ThenWrite = "then-write",
+    NoRead = "no-read",
+    NoWrite = "no-write",
+    ImpossibleAnswer = "impossible-answer",
+    NeverDenied = "never-denied",
+    NeverRuns = "never-runs",
+    UnwrittenGoal = "unwritten-goal",
+    TooManyWorkers = "too-many-workers",
+    TooDeep = "too-deep",
+    TooManySteps = "too-many-steps",
+    TooManyRenewals = "too-many-renewals",
+    NoVersionSent = "no-version-sent",
+    ReadNotUsed = "read-not-used",
+    FailoverLosesNothing = "failover-loses-nothing",
+    RevokeFreesNothing = "revoke-frees-nothing",
+    DragChangesNothing = "drag-changes-nothing",
+    BlindWrite = "blind-write",
+    WatchdogNeverRenews = "watchdog-never-renews",
+}
+
+impl Habit {
+    /// A habit shares the code of the problem that it explains.
+    fn code(&self) -> Code {
+        match self {
+            Self::NameNeedsQuotes { .. } | Self::KeywordAsWorker => Code::BadName,
+            Self::TextNeedsQuotes { .. } => Code::UnknownStatement,
+            Self::Mermaid => Code::WrongArrow,
+            Self::NoteOnOwnLine => Code::MissingAction,
+            Self::Remark { .. }
+            | Self::Watchdog { .. }
+            | Self::TokenSynonym { .. }
+            | Self::NodeList { .. }
+            | Self::UnwantedDuration
+            | Self::ControlFlow { .. } => Code::UnknownSetting,
+            Self::LockWithoutNodes
+            | Self::StoreFailover
+            | Self::Variable
+            | Self::Method
+            | Self::Loop
+            | Self::ElseIf => Code::UnknownAction,
+            Self::NotDraggable | Self::Braces | Self::TwoStatements | Self::EitherWorker => {
+                Code::Leftover
+            }
+            Self::AmbiguousComma { .. } | Self::TimeOfDay { .. } | Self::EndlessTime { .. } => {
+                Code::BadDuration
+            }
+            Self::StoreFirst => Code::WrongQuotes,
+        }
+    }
+}
+
+impl From<Habit> for Problem {
+    fn from(habit: Habit) -> Self {
+        Self::Habit(habit)
+    }
 }

@@ -2,6 +2,7 @@
 
 use super::{
     error::{Diagnostic, ParseError, error_at},
+    habit::Habit,
     lookalikes::Lookalikes,
     name_kind::NameKind,
     problem::Problem,
@@ -262,10 +263,9 @@ impl SymbolTable {
             Some((other, _)) if other == kind => {
                 Err(error_at(Problem::DeclaredTwice { name: name.text.into() }, name))
             }
-            Some((other, _)) => Err(error_at(
-                Problem::NameTaken { name: name.text.into(), kind: other.as_text() },
-                name,
-            )),
+            Some((other, _)) => {
+                Err(error_at(Problem::NameTaken { name: name.text.into(), kind: other }, name))
+            }
             None => {
                 let id = next_id(count, name)?;
                 self.kinds.insert(unquoted(name.text).to_owned(), (kind, id));
@@ -411,6 +411,10 @@ fn check_name(name: Word) -> Result<(), ParseError> {
         Some(inner) => !inner.trim().is_empty() && !inner.contains(is_newline),
         None => is_name(name.text),
     };
+    let has_sign = |c: char| c == ' ' || c.is_ascii_punctuation() && c != '-' && c != '_';
+    if !is_valid && name.text.starts_with(char::is_alphanumeric) && name.text.contains(has_sign) {
+        return Err(error_at(Habit::NameNeedsQuotes { word: name.text.into() }, name));
+    }
     if !is_valid {
         return Err(error_at(Problem::BadName { word: name.text.into() }, name));
     }

@@ -14,7 +14,7 @@ use crate::{
 /// other policies.
 pub(super) fn unused_lock(store: &StoreSpec) -> Option<Diagnostic> {
     let keeps = store.keeps.filter(|_| store.policy.value != Policy::Holder)?;
-    Some(Diagnostic::warning(Problem::UnusedLock, store.line, keeps.span))
+    Some(Diagnostic::new(Problem::UnusedLock, store.line, keeps.span).into_warning())
 }
 
 /// Warns about times that go backward. They're allowed, since each line has its own time, but are
@@ -29,7 +29,7 @@ pub(super) fn out_of_order(lines: &[Line]) -> Vec<Diagnostic> {
                 break;
             }
             let problem = Problem::OutOfOrder { time: at.value, above: before };
-            warnings.push(Diagnostic::warning(problem, line.number, at.span));
+            warnings.push(Diagnostic::new(problem, line.number, at.span).into_warning());
         }
         latest = latest.max(Some(at.value));
     }

@@ -122,7 +122,7 @@ fn is_damaged(level: &Level, version: &Version, schedule: &[Action], seen: &[See
                 let value = now.stores[cast.store(goal.store).raw()].map(Value::Number);
                 (goal.always || is_end) && !goal.comparison.holds(value, cast)
             };
-            parsed.scene().goals().iter().any(is_missed)
+            parsed.scene().timeline.goals.iter().any(is_missed)
         }
         Stake::Property(Property::JobRanTwice) => now.stores["jobs"] > Some(1),
         Stake::Property(Property::AcknowledgedWriteLost) => {

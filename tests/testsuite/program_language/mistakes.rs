@@ -1,7 +1,8 @@
 //! Each mistake is told once, on its line, in both languages.
 
 use fencelab::{
-    program::{CODES, limits::*, parse},
+    program::parse,
+    timeline::{Code, limits::*},
     wording::Lang,
 };
 
@@ -57,7 +58,7 @@ const TABLE: &[(&str, &str, &str)] = &[
 ];
 
 fn codes(text: &str) -> Vec<&'static str> {
-    parse(text).diagnostics.iter().map(|it| it.code()).collect()
+    parse(text).diagnostics.iter().map(|it| it.code().as_text()).collect()
 }
 
 #[test]
@@ -80,7 +81,9 @@ fn every_mistake_is_pointed_at_and_mended() {
             super::program(&mended);
         }
     }
-    let missing = CODES.iter().copied().filter(|code| TABLE.iter().all(|row| row.1 != *code));
+    let of_programs = Code::ALL.into_iter().filter(|code| *code >= Code::NoWorker);
+    let missing =
+        of_programs.map(Code::as_text).filter(|code| TABLE.iter().all(|row| row.1 != *code));
     let pitfalls = [
         "no-version-sent",
         "read-not-used",

@@ -91,7 +91,7 @@ proptest! {
     #[test]
     fn the_simulator_gives_the_answers_that_the_workers_went_by(text in programs()) {
         let parsed = parse(&text);
-        prop_assume!(parsed.diagnostics.iter().all(|it| it.code() != "too-many-steps"));
+        prop_assume!(parsed.diagnostics.iter().all(|it| it.code().as_text() != "too-many-steps"));
         let turns = parsed.program().expect("it has no errors").in_turn();
         let mut claimed = String::new();
         for line in turns.lines() {

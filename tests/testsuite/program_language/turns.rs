@@ -9,7 +9,8 @@ fn turns(text: &str) -> String {
     let timeline = program.in_turn();
     let parsed = timeline::parse(&timeline);
     assert_eq!(parsed.diagnostics, [], "{timeline}");
-    assert!(fencelab::run(&parsed.timeline).all_passed(), "{timeline}");
+    let run = fencelab::run(&parsed.timeline);
+    assert_eq!(run.unmet_expectations().count(), 0, "{timeline}");
     let lines = timeline.strip_prefix(&program.scene).expect("the scene is first").trim();
     lines.replace('\n', "; ").split_whitespace().collect::<Vec<_>>().join(" ")
 }

@@ -15,7 +15,7 @@ const LAYERS: [Folder; 16] = [
         layers: &[
             "UnknownWord",
             "word",
-            "lang | order | printable",
+            "lang | printable",
             // The names under which `lib.rs` re-exports the machines.
             "client | clock | ids | lease | rows | store | time | token",
             "machine",
@@ -31,19 +31,15 @@ const LAYERS: [Folder; 16] = [
             "verdict",
             "run | Run | Headline",
             "edit",
-            "compat/forward",
-            "compat/timeline",
-            // Its `mod.rs` re-exports old names from `edit`, so the layers before this one can't use it.
             "timeline",
             "program",
             "explore",
             "wording",
             "check",
-            "compat",
         ],
-        // `sim` re-exports its old names, and the exported macro `say!` needs the public path of `Lang`.
-        exceptions: &[("sim", "compat/sim"), ("lang", "wording/Lang")],
-        exempt: &["lib", "compat", "compat/sim"],
+        // The exported macro `say!` needs the public path of `Lang`.
+        exceptions: &[("lang", "wording/Lang")],
+        exempt: &["lib"],
         imports_min: 500,
         ..Folder::DEFAULT
     },
@@ -427,7 +423,7 @@ fn one_wrong_import_in_any_folder_is_found() {
     for (path, module, wrong) in [
         ("src", "timeline/grammar/parser", "timeline/editor/format"),
         ("src", "timeline/grammar/parser", "timeline/Edit"),
-        ("src", "timeline/ast", "compat/timeline"),
+        ("src", "timeline/ast", "edit/drag"),
         ("src", "edit/insert", "timeline/Edit"),
         ("src/timeline", "timeline/words/spelling", "timeline/words/lexer/lex"),
         ("src/timeline", "timeline/words/lexer", "timeline/words/Span"),

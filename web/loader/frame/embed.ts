@@ -24,7 +24,7 @@ const lentStorage = new LentStorage(root);
 const BAR_HEIGHT = 64;
 
 // A frame doesn't reveal its HTTP status. But our pages send a message before their `load` event, however slow the
-// network is, and cached pages of earlier releases send one soon after it. This is how long to wait for that.
+// network is, and a busy browser delivers it soon after. This is how long to wait for that.
 const SILENCE_MS = 3_000;
 const OUR_SUBJECTS = /^(fencelab\.status|lti\.frameResize|SPLICE\.)/;
 

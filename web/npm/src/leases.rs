@@ -100,7 +100,7 @@ impl LeaseManager {
     }
 
     /// Grants the lock and mints its token, in one step.
-    #[wasm_bindgen(unchecked_return_type = "Acquired<bigint>")]
+    #[wasm_bindgen(unchecked_return_type = "Acquired")]
     pub fn acquire(
         &self,
         #[wasm_bindgen(unchecked_param_type = "AcquireRequest")] request: &JsValue,
@@ -117,7 +117,7 @@ impl LeaseManager {
 
     /// Renews the holder's valid lease: it lasts for its full length from now on, with the same
     /// token.
-    #[wasm_bindgen(unchecked_return_type = "Renewed<bigint>")]
+    #[wasm_bindgen(unchecked_return_type = "Renewed")]
     pub fn renew(
         &self,
         #[wasm_bindgen(unchecked_param_type = "HolderRequest")] request: &JsValue,
@@ -129,7 +129,7 @@ impl LeaseManager {
 
     /// Releases the lock before its lease expires. If the caller isn't the holder, nothing changes.
     /// A holder is known by its name alone, so give each run of a worker its own name.
-    #[wasm_bindgen(unchecked_return_type = "Released<bigint>")]
+    #[wasm_bindgen(unchecked_return_type = "Released")]
     pub fn release(
         &self,
         #[wasm_bindgen(unchecked_param_type = "HolderRequest")] request: &JsValue,
@@ -140,7 +140,7 @@ impl LeaseManager {
     }
 
     /// Checks whether the client still holds the lock. The answer is true at that moment only.
-    #[wasm_bindgen(unchecked_return_type = "Checked<bigint>")]
+    #[wasm_bindgen(unchecked_return_type = "Checked")]
     pub fn check(
         &self,
         #[wasm_bindgen(unchecked_param_type = "HolderRequest")] request: &JsValue,

@@ -11,7 +11,6 @@
 
 mod answer;
 mod argument;
-mod compat;
 #[cfg(feature = "draw")]
 mod draw;
 mod error;

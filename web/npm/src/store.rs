@@ -3,7 +3,6 @@
 use crate::{
     answer::{no, plain, yes},
     argument::{self, Properties},
-    compat,
     error::Outcome,
 };
 use fencelab::{
@@ -27,7 +26,7 @@ struct Asked {
     read: Option<(u32, Option<String>)>,
 }
 
-const ASKED: [&str; 7] = ["row", "token", "value", "operation", "key", "read", compat::OWNER];
+const ASKED: [&str; 6] = ["row", "token", "value", "operation", "key", "read"];
 
 impl Asked {
     fn of(request: &Properties<'_>) -> Outcome<Self> {

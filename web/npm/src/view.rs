@@ -1,14 +1,13 @@
 //! Adds sentences in both languages, names and places to the core's data for JavaScript.
 
-use crate::compat;
 use fencelab::{
     JSON_VERSION, Run,
     ids::Cast,
-    program::{Diagnostic, Document},
+    program::Document,
     sim::{self, Event, Place},
     store::Policy,
     time::Ms,
-    timeline::{Edit, Severity, ast::Span},
+    timeline::{Diagnostic, Edit, Severity, ast::Span},
     verdict::{Checked, Headline, Impact, Outcome, Property, Verdict, Violation},
     wording::{self, Lang},
 };
@@ -110,7 +109,7 @@ impl<'a> DiagnosticView<'a> {
     fn of(diagnostic: &'a Diagnostic) -> Self {
         let label = |lang| diagnostic.fix_label(lang).unwrap_or_default();
         Self {
-            code: diagnostic.code(),
+            code: diagnostic.code().as_text(),
             severity: diagnostic.severity,
             span: diagnostic.span,
             line: diagnostic.line,
@@ -127,11 +126,8 @@ pub struct RunView<'a> {
     version: u32,
     cast: &'a Cast,
     outcome: OutcomeView,
-    headline: HeadlineView,
     timeline: Option<&'a str>,
     passed: bool,
-    #[serde(flatten)]
-    compat: compat::RunFields,
     expectations: Vec<Sentence<&'a Checked>>,
     verdicts: Vec<VerdictView<'a>>,
     events: Vec<EventView<'a>>,
@@ -143,13 +139,6 @@ pub struct RunView<'a> {
     end: Ms,
     cut: bool,
     warnings: Vec<DiagnosticView<'a>>,
-}
-
-#[derive(Serialize)]
-struct HeadlineView {
-    kind: &'static str,
-    impact: Impact,
-    sentence: Words,
 }
 
 /// A value with its description.
@@ -189,8 +178,6 @@ struct OutcomeView {
     #[serde(flatten)]
     outcome: Outcome,
     impact: Impact,
-    #[serde(flatten)]
-    compat: compat::OutcomeFields,
     sentence: Words,
 }
 
@@ -198,7 +185,6 @@ impl<'a> RunView<'a> {
     /// The run of a text.
     pub fn of(document: &'a Document, run: &'a Run, is_of_program: bool) -> Self {
         let parsed = &document.parsed;
-        let passed = Document::passes(parsed, run);
         let headline = Headline::of(parsed, run);
         let sentence = Words::of(|lang| wording::headline(&headline, &parsed.timeline.cast, lang));
         let (timeline, cast) = (&parsed.timeline, &parsed.timeline.cast);
@@ -206,15 +192,9 @@ impl<'a> RunView<'a> {
         Self {
             version: JSON_VERSION,
             cast,
-            outcome: outcome(run.outcome, cast),
-            headline: HeadlineView {
-                kind: headline.as_text(),
-                impact: headline.impact(),
-                sentence,
-            },
+            outcome: OutcomeView { outcome: run.outcome, impact: run.outcome.impact(), sentence },
             timeline: is_of_program.then(|| parsed.text()),
-            passed,
-            compat: compat::RunFields { met: passed },
+            passed: run.all_passed(),
             expectations: run.expectations.iter().map(|passed| expectation(passed, cast)).collect(),
             verdicts: run.verdicts.iter().map(|it| verdict(it, run, cast)).collect(),
             events: run.events.iter().map(|it| event(it, cast)).collect(),
@@ -252,7 +232,7 @@ fn verdict<'a>(verdict: &'a Verdict, run: &Run, cast: &Cast) -> VerdictView<'a> 
 
 fn outcome(outcome: Outcome, cast: &Cast) -> OutcomeView {
     let sentence = Words::of(|lang| wording::outcome(outcome, cast, lang));
-    OutcomeView { outcome, impact: outcome.impact(), compat: outcome.into(), sentence }
+    OutcomeView { outcome, impact: outcome.impact(), sentence }
 }
 
 /// A flip point, with a sentence for the outcome on either side.

@@ -13,7 +13,7 @@ test("what can go wrong comes with a timeline that shows it, one that works, and
   assert.equal(it.answer, "broken");
   const [{ property, text, name }] = it.broken;
   assert.equal(property, "acknowledged-write-lost");
-  assert.equal(it.worst.property, property);
+  assert.equal(it.worst.problem, property);
   assert.match(name.zh, /\p{Script=Han}/u);
   const isLost = (text) => run(text).verdicts.some((it) => it.property === property && !it.holds);
   assert.ok(isLost(text));
@@ -67,8 +67,8 @@ test("a program is explored, run and formatted", () => {
   const [example] = explore(cron).broken;
   assert.equal(example.problem, "goal");
   assert.equal(example.sentence.en, "Sent is 2, but should always be at most 1.");
-  assert.deepEqual([run(example.text).headline.kind, run(example.text).passed], ["goal-missed", true]);
-  assert.deepEqual([run(cron).headline.impact, run(cron).passed], ["harm", false]);
+  assert.deepEqual([run(example.text).outcome.kind, run(example.text).passed], ["goal-missed", true]);
+  assert.deepEqual([run(cron).outcome.impact, run(cron).passed], ["harm", false]);
   assert.match(run(cron).timeline, /A release\n.* B acquire/);
   assert.equal(explore(read("tests/cases/programs/runs-table.safe.tl")).answer, "safe");
   assert.equal(format(cron.replaceAll("\n  ", "\n\t")), format(cron));

@@ -26,7 +26,7 @@ process.env.CARGO_TARGET_DIR = join(folder, "../..");
 
 const filesIn = (folder) => readdirSync(folder, { recursive: true }).sort();
 
-test("it has the paths and the readme of the tarball, and its old paths in dist/", () => {
+test("it has the paths and the readme of the tarball", () => {
   mkdirSync(user);
   writeFileSync(join(user, "package.json"), "{}");
   output(
@@ -35,16 +35,8 @@ test("it has the paths and the readme of the tarball, and its old paths in dist/
     user,
   );
   const [fromGit, fromTarball] = [user, place].map((folder) => join(folder, "node_modules/fencelab"));
-  assert.deepEqual(
-    filesIn(fromGit).filter((name) => !name.startsWith("dist")),
-    filesIn(fromTarball),
-  );
+  assert.deepEqual(filesIn(fromGit), filesIn(fromTarball));
   assert.equal(readFileSync(join(fromGit, "README.md"), "utf8"), read("web/npm/package/README.md"));
-  const inDist = filesIn(join(fromGit, "dist"));
-  assert.deepEqual(
-    filesIn(fromTarball).filter((name) => !inDist.includes(name)),
-    [],
-  );
   writeFileSync(join(user, "installed.mjs"), read("web/npm/tests/installed.mjs"));
   assert.match(output("node", ["installed.mjs"], user), /works/);
 });

@@ -71,7 +71,7 @@ test("tokens are exact up to their 64th bit", () => {
     const it = run(seed.replace("from 41", `from ${token}`));
     assert.deepEqual(it.leases.map((lease) => lease.token), [token, token + 1n]);
     const json = toJSON(it);
-    assert.ok(json.startsWith('{"version":1,'));
+    assert.ok(json.startsWith('{"version":2,'));
     assert.equal(JSON.parse(json).leases[1].token, `${token + 1n}`);
   }
   const full = run(seed.replace("from 41", `from ${2n ** 64n - 1n}`));

@@ -210,8 +210,7 @@ try {
   const error = caught as FencelabError;
   if (error.code === "unreadable-timeline") is<typeof error.diagnostics, Diagnostic[]>(true);
   if (error.code === "bad-argument") is<typeof error.argument, string>(true);
-  if (error.code === "unexplored-timeline") is<typeof error.lines, { line: number; sentence: Words }[]>(true);
-  is<typeof error.code, "bad-argument" | "unreadable-timeline" | "unexplored-timeline" | "panic" | "gone" | "not-loaded">(true);
+  is<typeof error.code, "bad-argument" | "unreadable-timeline" | "panic" | "gone" | "not-loaded">(true);
 }
 
 // Loading by hand.

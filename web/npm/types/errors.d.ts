@@ -14,13 +14,6 @@ export interface UnreadableTimeline extends Error {
   diagnostics: Diagnostic[];
 }
 
-/** No longer thrown, since `explore` handles every text without errors. Code that names this type still compiles. */
-export interface UnexploredTimeline extends Error {
-  code: "unexplored-timeline";
-  /** These, each with the reason and what to do. */
-  lines: { line: number; sentence: Words }[];
-}
-
 /** A bug in fencelab. The next call works again; objects that were made before are gone. */
 export interface Panicked extends Error {
   code: "panic";
@@ -37,4 +30,4 @@ export interface NotLoaded extends Error {
 }
 
 /** What the functions and methods of this package throw. */
-export type FencelabError = BadArgument | UnreadableTimeline | UnexploredTimeline | Panicked | Gone | NotLoaded;
+export type FencelabError = BadArgument | UnreadableTimeline | Panicked | Gone | NotLoaded;

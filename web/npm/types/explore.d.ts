@@ -50,8 +50,6 @@ export type ExploreReason =
 /** An order in which something goes wrong. */
 export interface Example {
   problem: Property | "goal" | "deadlock" | "starved";
-  /** The same as `problem` if that's a property, and otherwise one that `text` violates or, if there's none, the nearest. */
-  property: Property;
   /** The name of the problem. */
   name: Words;
   /** What goes wrong in this order. */
@@ -61,7 +59,7 @@ export interface Example {
 }
 
 export interface Explored {
-  version: 1;
+  version: 2;
   answer: ExploreAnswer;
   /** Why the answer is `"nothing-to-break"`. */
   reason: ExploreReason | undefined;

@@ -44,15 +44,9 @@ export interface LockSettings {
 }
 
 /** A grant of a `LeaseManager`, which always has a token. */
-export interface Lease<Token extends bigint | undefined = bigint> extends Grant {
-  token: Token;
+export interface Lease extends Grant {
+  token: bigint;
 }
-
-/**
- * The token in an answer whose type you name without an argument. Such an answer can be made from any `Grant`, and its
- * token can be used as a `bigint`. The methods of `LeaseManager` return answers with exactly `bigint`.
- */
-type AnyToken = any;
 
 /** What `LeaseManager.backup` returns: a handle to a copy in memory, which can't be cloned or saved. */
 export interface LockBackup {
@@ -91,8 +85,8 @@ export interface AcquireRequest extends HolderRequest {
 }
 
 /** The answer to `acquire`. */
-export type Acquired<Token extends bigint | undefined = AnyToken> =
-  | ({ granted: true } & Lease<Token>)
+export type Acquired =
+  | ({ granted: true } & Lease)
   /** A lease is valid, be it the caller's own. */
   | { granted: false; reason: "held"; by: string }
   /** A lease has just expired. */
@@ -101,18 +95,18 @@ export type Acquired<Token extends bigint | undefined = AnyToken> =
   | { granted: false; reason: "no-token-left" };
 
 /** The answer to `renew`. */
-export type Renewed<Token extends bigint | undefined = AnyToken> =
-  | ({ renewed: true } & Lease<Token>)
+export type Renewed =
+  | ({ renewed: true } & Lease)
   | { renewed: false; reason: "not-holder" };
 
 /** The answer to `release`; the grant is the one that was given back. */
-export type Released<Token extends bigint | undefined = AnyToken> =
-  | ({ released: true } & Lease<Token>)
+export type Released =
+  | ({ released: true } & Lease)
   | { released: false; reason: "not-holder" };
 
 /** The answer to "is the lock still mine?" */
-export type Checked<Token extends bigint | undefined = AnyToken> =
-  | ({ holds: true } & Lease<Token>)
+export type Checked =
+  | ({ holds: true } & Lease)
   | { holds: false; reason: "not-holder" };
 
 /** A question to a store. */

@@ -3,15 +3,13 @@
 /** All that came of one run. It depends on nothing but the text. Times are in milliseconds. */
 export interface Run {
   /** Of this format, also as JSON: it grows when a field goes, or changes its name or meaning. */
-  version: 1;
+  version: 2;
   cast: Cast;
-  /** What it comes down to. */
+  /** The worst thing that happened. */
   outcome: Outcome;
-  /** What to tell first. Beyond `outcome`, it knows of goals, deadlocks and clients that never get the lock. */
-  headline: { kind: string; impact: Outcome["impact"]; sentence: Words };
   /** For a program: the timeline that was run. All lines and spans here are in this text. */
   timeline: string | undefined;
-  /** Every expectation and goal of the text was met. */
+  /** The run reached its end, and met every expectation and goal of the text. */
   passed: boolean;
   /** Each expectation, in the order of the text. */
   expectations: Expectation[];
@@ -401,14 +399,14 @@ export interface Violation {
   events: number[];
 }
 
-/** What a run comes down to: what became of the writes, the worst first. */
+/** The worst thing that happened in a run. The worst kinds come first. */
 export type Outcome = {
-  /** @deprecated Use `impact === "harm"`. */
-  harm: boolean;
   /** How bad it is: `harm` has to be repaired, `risk` could have done harm, `blocked` was stopped. */
   impact: "harm" | "risk" | "blocked" | "fine" | "nothing";
   sentence: Words;
 } & (
+  /** An `always` or `finally` line wasn't met. `line` counts from 0, and `value` is what the row held. */
+  | { kind: "goal-missed"; line: number; store: string; row: string; value: string | undefined }
   /** An acknowledged write was overwritten by an older one, or by one made from an older read. `late`: no valid lease had covered the lost write itself. */
   | { kind: "overwritten"; by: string; lost: string; store: string; late: boolean }
   /** A gateway acknowledged a write, and the store behind it rejected it. */
@@ -435,6 +433,8 @@ export type Outcome = {
   | { kind: "no-token-left"; lock: string }
   /** A client released a lock that another client held. */
   | { kind: "foreign-release"; by: string; holder: string }
+  /** Clients waited for each other's locks. These are the names in one of those waits. */
+  | { kind: "deadlock"; client: string; lock: string; holder: string }
   /** A store accepted a write that no valid lease covered. */
   | { kind: "let-in"; client: string; store: string }
   /** A store accepted an older token after a newer one. */
@@ -445,7 +445,9 @@ export type Outcome = {
   | { kind: "never-arrived"; client: string; store: string }
   /** A store applied a write, and its client was never told. */
   | { kind: "unconfirmed"; client: string; store: string }
-  /** A client never got a lock, because its holder had crashed without releasing it. */
+  /** A client queued or asked more than once, and never got the lock. */
+  | { kind: "starved"; client: string; lock: string }
+  /** A client never got a lock, because its holder had crashed or a release had failed. */
   | { kind: "stuck-lock"; client: string; lock: string; holder: string }
   /** A store rejected a write that would have done harm: fencing worked, or comparing versions. */
   | { kind: "late-refused"; client: string; store: string; reason: ReasonKind }
@@ -459,6 +461,10 @@ export type Outcome = {
   | { kind: "job-unfinished"; task: string }
   /** Two clients thought at the same time that they held the lock, and nothing came of it. */
   | { kind: "two-believe"; first: string; second: string }
+  /** The run reached the limit on events before anything went wrong. */
+  | { kind: "cut-short" }
+  /** The run ended well, but a name looks misspelt, which may have removed the accident. */
+  | { kind: "misspelt-name" }
   /** Every property holds, and something was written. */
   | { kind: "in-order" }
   /** Every property holds, and jobs were done, but nothing was written. */

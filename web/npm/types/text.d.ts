@@ -63,7 +63,7 @@ export interface DeclaredStore {
 /** A text that was read. */
 export interface Parsed {
   /** Of this format, as in `Run`. */
-  version: 1;
+  version: 2;
   /** Every line means something, so the text can be run. There may be warnings. */
   readable: boolean;
   /** The text is a program, and not a timeline. */

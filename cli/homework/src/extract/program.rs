@@ -9,7 +9,7 @@ use crate::{
     read::layout::{Indentation, Layout},
     words::digits,
 };
-use fencelab::program::Document;
+use fencelab::{program::Document, timeline::Code};
 use fencelab_lesson::meanings;
 use std::collections::BTreeSet;
 
@@ -21,14 +21,14 @@ const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
 const REMARK_SIGNS: [&str; 5] = ["<-", "←", "--", "/*", "（"];
 
 /// The errors that wrong indentation causes.
-const INDENT_ERRORS: [&str; 7] = [
-    "bad-indent",
-    "empty-block",
-    "inside-worker",
-    "mixed-indent",
-    "outside-worker",
-    "stray-break",
-    "stray-else",
+const INDENT_ERRORS: [Code; 7] = [
+    Code::BadIndent,
+    Code::EmptyBlock,
+    Code::InsideWorker,
+    Code::MixedIndent,
+    Code::OutsideWorker,
+    Code::StrayBreak,
+    Code::StrayElse,
 ];
 
 /// Whether this code could fail only because of how we've converted its document.

@@ -3,10 +3,9 @@
 use super::Band;
 use crate::story::{HandleId, StopId, Story, first_choice, is_fruitless};
 use fencelab::{
-    Headline,
     edit::{
         drag::{Followers, Handle},
-        flip::{Flip, flips_with, headlines},
+        flip::{Flip, flips_with},
         reschedule::Rescheduler,
     },
     program::Document,
@@ -24,8 +23,6 @@ pub struct Slider {
     pub stop: Option<StopId>,
     /// The values at which the outcome changes. Empty if the stop has no number.
     pub flips: Rc<Vec<Flip>>,
-    /// In place of those, for a text with goals: each headline, with the first value that has it.
-    pub headlines: Rc<Vec<(Ms, Headline)>>,
     /// The time up to which they are known.
     pub known: Ms,
     /// The positions at which a client gives up, and nobody writes.
@@ -60,11 +57,7 @@ impl Slider {
         }
 
         let edited = |value| slider.followers.edit(parsed, handle, value).apply(parsed.text());
-        if story.has_goals() {
-            slider.headlines = Rc::new(headlines(parsed, run, handle, &edited));
-        } else {
-            slider.flips = Rc::new(flips_with(parsed, run, handle, &slider.followers));
-        }
+        slider.flips = Rc::new(flips_with(parsed, run, handle, &slider.followers));
         slider.known = handle.anchor.plus(handle.max);
         slider.fruitless = slider.find_fruitless(story, handle, &edited);
         slider
@@ -73,14 +66,8 @@ impl Slider {
     /// Selects a handle, with the track of an editor, in which all that depends on a number moves with it.
     #[must_use]
     pub fn rescheduled(story: &Story, handle: &Handle, rescheduler: &Rescheduler) -> Self {
-        let Story { parsed, run, .. } = story;
         let mut slider = Self::without_track(story, Some(StopId::Handle(HandleId::of(handle))));
-        if story.has_goals() {
-            slider.headlines =
-                Rc::new(headlines(parsed, run, handle, &|value| rescheduler.set(value).text));
-        } else {
-            slider.flips = Rc::new(rescheduler.flips(run, handle));
-        }
+        slider.flips = Rc::new(rescheduler.flips(&story.run, handle));
         slider.known = handle.anchor.plus(handle.max);
         slider.fruitless =
             slider.find_fruitless(story, handle, &|value| rescheduler.set(value).text);
@@ -109,29 +96,20 @@ impl Slider {
 
     /// The bands of the track up to `end`. Empty if the outcomes aren't known.
     #[must_use]
-    pub fn bands(&self, story: &Story, end: Ms) -> Vec<Band<'_>> {
+    pub fn bands(&self, story: &Story, end: Ms) -> Vec<Band> {
         let Some(handle) = self.handle().and_then(|id| story.handle(id)) else {
             return Vec::new();
         };
         let first = self.first_position(handle);
         let until = end.min(self.known);
-        let band = |from, outcome, headline| {
+        let band = |from, outcome| {
             let is_fruitless = self.fruitless.iter().any(|range| range.contains(&from));
-            Band { from, until, outcome, headline, is_fruitless }
+            Band { from, until, outcome, is_fruitless }
         };
 
-        let mut bands = Vec::new();
-        if self.headlines.is_empty() {
-            let outcome = self.flips.first().map_or(story.run.outcome, |flip| flip.before);
-            bands.push(band(first, outcome, None));
-        }
-        for flip in self.flips.iter() {
-            bands.push(band(flip.at, flip.after, None));
-        }
-        for (value, headline) in self.headlines.iter() {
-            let from = handle.anchor.plus(*value).max(first);
-            bands.push(band(from, headline.outcome, Some(headline)));
-        }
+        let first_outcome = self.flips.first().map_or(story.run.outcome, |flip| flip.before);
+        let mut bands = vec![band(first, first_outcome)];
+        bands.extend(self.flips.iter().map(|flip| band(flip.at, flip.after)));
 
         for next in 1..bands.len() {
             bands[next - 1].until = bands[next].from.min(until);

@@ -99,7 +99,7 @@ impl Story {
         let mut parsed = parse_as_typed(text);
         // A goal compares texts, so another name for its value would change the verdict.
         let mut names = names.to_vec();
-        for goal in parsed.goals() {
+        for goal in &parsed.timeline.goals {
             if let Comparison::Text { text, .. } = &goal.comparison {
                 names.retain(|(old, _)| old.trim_matches('"') != text);
             }
@@ -166,10 +166,10 @@ impl Story {
         self.other_text.is_some()
     }
 
-    /// Whether the text has goals. Outcomes know nothing of them, so its tracks show headlines.
+    /// Whether the text has goals.
     #[must_use]
     pub fn has_goals(&self) -> bool {
-        !self.parsed.goals().is_empty()
+        !self.parsed.timeline.goals.is_empty()
     }
 
     /// How the ending is coloured. Giving up is a good ending only if somebody gets to write.
@@ -181,21 +181,27 @@ impl Story {
         }
     }
 
-    /// The headline as a sentence. A good run's headline is about lost writes, so a text's own goals take its place.
+    /// The headline as a sentence.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        self.sentence_of(&self.headline, lang)
+        let tells_more = self.headline.has_outage() || self.run.cut;
+        let about_goals = self.sentence_about_goals(self.run.outcome, lang).filter(|_| !tells_more);
+        about_goals.unwrap_or_else(|| wording::headline(&self.headline, self.cast(), lang))
     }
 
-    pub(crate) fn sentence_of(&self, headline: &Headline, lang: Lang) -> String {
-        let is_good = headline.impact() == Impact::Fine && !headline.has_outage();
-        if self.has_goals() && is_good && !headline.cut {
-            let goals = self.parsed.goals().iter();
-            let met: Vec<_> =
-                goals.map(|goal| wording::met_goal(goal, self.cast(), lang)).collect();
-            return met.join(if lang == Lang::En { " " } else { "" });
+    /// What an outcome means for the text's goals. A good outcome's own sentence is about lost writes, so they take its place.
+    pub(crate) fn sentence_about_goals(&self, outcome: Outcome, lang: Lang) -> Option<String> {
+        let goals = &self.timeline().goals;
+        if let Outcome::GoalMissed { line, value, .. } = outcome {
+            let goal = goals.iter().find(|goal| goal.line == line)?;
+            return Some(wording::missed_goal(goal, value, self.cast(), lang));
         }
-        wording::headline(headline, self.cast(), lang)
+        if goals.is_empty() || outcome.impact() != Impact::Fine {
+            return None;
+        }
+        let met: Vec<_> =
+            goals.iter().map(|goal| wording::met_goal(goal, self.cast(), lang)).collect();
+        Some(met.join(if lang == Lang::En { " " } else { "" }))
     }
 
     /// Gives an English sentence its capital, unless it begins with a name from the text, such as `pod-a`.

@@ -223,7 +223,7 @@ fn contents(spec: &StoreSpec, cast: &Cast) -> BTreeSet<(String, Option<String>)>
 /// The numbers of the `always`, `finally` and `expect` lines.
 fn goal_lines(parsed: &Parsed) -> BTreeSet<u32> {
     let expects = parsed.timeline.expects.iter().map(|it| it.number);
-    parsed.goals().iter().map(|it| it.line).chain(expects).collect()
+    parsed.timeline.goals.iter().map(|it| it.line).chain(expects).collect()
 }
 
 fn line(parsed: &Parsed, number: u32) -> &str {

@@ -3,7 +3,7 @@
 use super::outcome::Outcome;
 use crate::{level::Level, timeline::expect::holds};
 use fencelab::{
-    explore::{Answer, game::Game},
+    explore::{Answer, STATES_MAX, game::Game},
     say,
     wording::Lang,
 };
@@ -27,7 +27,7 @@ impl LevelRules {
             return undecided();
         };
         let must = self.level.must.in_lang(lang);
-        match game.answer() {
+        match game.answer(STATES_MAX) {
             Answer::Safe => {}
             Answer::Broken => {
                 return Outcome::Fail(say!(lang,

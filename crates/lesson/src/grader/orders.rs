@@ -65,7 +65,7 @@ fn without_goals(timeline: &str) -> String {
     let parsed = parse(timeline);
     let mut text = String::new();
     for line in lines(timeline) {
-        if parsed.goals().iter().all(|goal| goal.line != line.number) {
+        if parsed.timeline.goals.iter().all(|goal| goal.line != line.number) {
             text.extend([&line.text, "\n"]);
         }
     }

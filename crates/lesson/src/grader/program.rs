@@ -29,14 +29,15 @@ pub fn result_stores(program: &Program) -> Vec<String> {
     });
     let is_marker = |id: StoreId| {
         let mut actions = actions.clone();
-        !all.goals().is_empty()
+        !all.timeline.goals.is_empty()
             && actions.clone().any(|it| matches!(it, Action::Read { store, .. } if *store == id))
             && !actions.any(
                 |it| matches!(it, Action::Write(it) if it.store == id && (it.adds || it.from_read)),
             )
     };
     let stores = (0..).map(StoreId).zip(&all.timeline.stores).filter(|(id, spec)| {
-        all.goals().iter().any(|it| it.store == *id) || spec.forwards.is_none() && !is_marker(*id)
+        all.timeline.goals.iter().any(|it| it.store == *id)
+            || spec.forwards.is_none() && !is_marker(*id)
     });
     stores.map(|(id, _)| all.timeline.cast.store(id).raw().to_owned()).collect()
 }
@@ -131,7 +132,7 @@ fn same_work(before: &[Step], after: &[Step], terms: &Terms, lang: Lang) -> Resu
         let both = given.written().zip(own.written());
         both.is_some_and(|(given, own)| {
             let mut named =
-                scene.goals().iter().map(|it| scene.timeline.cast.store(it.store).raw());
+                scene.timeline.goals.iter().map(|it| scene.timeline.cast.store(it.store).raw());
             let is_named = named.any(|name| own.target.stores.iter().any(|it| it == name));
             let is_inverse =
                 given.adds.is_some() && own.adds == given.adds.and_then(i64::checked_neg);

@@ -10,7 +10,7 @@ use super::{
     unlocked::breaks_with_the_lock,
 };
 use fencelab::{
-    Headline, Run, say,
+    Run, say,
     sim::EventKind,
     timeline::{
         Parsed,
@@ -33,7 +33,7 @@ pub fn result_stores(parsed: &Parsed, lang: Lang) -> Result<Vec<String>, String>
             zh: "第{line}行：箭头后面的预期不算目标。改成实际发生的结果，再把目标写成expect行，例如expect A rejected",
             en: "line {line}: what's behind an arrow is no goal. Say there what happens, and write the goal as a line such as `expect A rejected`"));
     }
-    if timeline.expects.is_empty() && parsed.goals().is_empty() {
+    if timeline.expects.is_empty() && parsed.timeline.goals.is_empty() {
         return Err(say!(lang,
             zh: "题目没有目标：加上expect、always或finally行",
             en: "the exercise has no goal: add an `expect`, `always` or `finally` line"));
@@ -64,10 +64,8 @@ pub fn grade(terms: &Terms, answer: Parsed, lang: Lang) -> Result<Outcome, Strin
         same_story(&given, &own, lang)?;
         still_works(&given, &own, lang)?;
     }
-    if let Some(missed) =
-        parsed.goals().iter().find_map(|goal| Headline::of_goal(parsed, run, goal))
-    {
-        return Err(wording::headline(&missed, cast, lang));
+    if let Some(missed) = run.missed_goals.first() {
+        return Err(wording::missed_goal(&missed.goal, missed.value, cast, lang));
     }
     let expects: Vec<&Checked> =
         run.expectations.iter().filter(|it| matches!(it.expected, Expected::Final(_))).collect();
@@ -88,7 +86,7 @@ pub fn grade(terms: &Terms, answer: Parsed, lang: Lang) -> Result<Outcome, Strin
             None => {}
         }
     }
-    let goals = parsed.goals().iter().map(|goal| goal.span.of(parsed.text()).to_owned());
+    let goals = parsed.timeline.goals.iter().map(|goal| goal.span.of(parsed.text()).to_owned());
     let all: Vec<_> =
         expects.iter().map(|it| wording::expected(it.expected, cast, lang)).chain(goals).collect();
     Ok(Outcome::met(&all, lang))

@@ -2,7 +2,7 @@
 
 use super::unlocked::{Sent, sent_writes};
 use fencelab::{
-    Headline, Run,
+    Run,
     ids::{RowId, StoreId, Value},
     program::Program,
     say,
@@ -82,14 +82,11 @@ impl Trial {
             )
         };
         // One of several workers needn't reach a `finally`.
-        let mut goals = self
-            .parsed
-            .goals()
-            .iter()
-            .filter(|it| it.always || !self.is_alone || self.has_everybody);
+        let checks_finally = !self.is_alone || self.has_everybody;
+        let mut missed_goals = self.run.missed_goals.iter();
         self.run.verdicts.iter().all(|it| it.holds() || is_cause(it.property))
             && self.run.events.iter().all(|it| !matches!(it.kind, EventKind::Denied { .. }))
-            && goals.all(|it| Headline::of_goal(&self.parsed, &self.run, it).is_none())
+            && !missed_goals.any(|missed| missed.goal.always || checks_finally)
     }
 
     fn name(&self, store: StoreId, row: RowId) -> (&str, &str) {
@@ -101,7 +98,8 @@ impl Trial {
     fn has_to_change(&self, name: (&str, &str), values: &[Option<Value>]) -> bool {
         let mut goals = self
             .parsed
-            .goals()
+            .timeline
+            .goals
             .iter()
             .filter(|it| it.always && self.name(it.store, it.row) == name);
         match values.get(1) {

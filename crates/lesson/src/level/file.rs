@@ -278,7 +278,7 @@ fn readable(text: &str, stake: Stake) -> Result<Program, Mistake> {
             en: "a level has two workers, and at most one lock: write `worker A, B:`")
         }));
     };
-    if scene.goals().is_empty() == (stake == Stake::Goals) {
+    if scene.timeline.goals.is_empty() == (stake == Stake::Goals) {
         return Err(Mistake::new("program", |lang| {
             say!(lang,
             zh: "要保证什么？在程序里写目标（always……），或者写property，两者不能同时写",

@@ -4,7 +4,7 @@ use super::{Pause, Verdict, Version, terms::Mistake};
 use crate::{text::Words, timeline::expect::checked};
 use fencelab::{
     explore::{
-        Answer, Options,
+        Answer, Options, STATES_MAX,
         game::{Action, Game, POSITIONS_MAX, Stake, Terms, schedule_to_text},
         report,
     },
@@ -35,7 +35,7 @@ pub(super) fn judge(
         })
     };
     let game = Game::new(program, terms.clone()).ok_or_else(unplayable)?;
-    let answer = game.answer();
+    let answer = game.answer(STATES_MAX);
     if answer == Answer::Stopped || game.schedules().is_none() {
         return Err(too_large());
     }

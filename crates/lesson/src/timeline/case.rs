@@ -5,10 +5,7 @@ use fencelab::{
     Run,
     ids::Cast,
     sim::{Event, EventId, EventKind, Place},
-    timeline::{
-        ast::{LockFault, StoreFault},
-        parse,
-    },
+    timeline::parse,
 };
 
 /// An error lists at most this many of a run's events.
@@ -99,8 +96,8 @@ fn name_of(event: &EventKind, cast: &Cast) -> Option<String> {
     let client = event.client().map(|client| cast.client(client).raw().to_owned());
     Some(match *event {
         EventKind::LeaseExpired { .. } => "lease expires".to_owned(),
-        EventKind::LockFault { fault, .. } => format!("{place} {}", lock_verb(fault)),
-        EventKind::StoreFault { fault, .. } => format!("{place} {}", store_verb(fault)),
+        EventKind::LockFault { fault, .. } => format!("{place} {}", fault.kind()),
+        EventKind::StoreFault { fault, .. } => format!("{place} {}", fault.kind()),
         EventKind::WriteChecked { .. } => format!("{place} checks {}", client?),
         EventKind::WriteAccepted { .. } => format!("{place} accepts {}", client?),
         EventKind::WriteReplayed { .. } => format!("{place} replays {}", client?),
@@ -134,34 +131,6 @@ fn client_verb(event: &EventKind) -> Option<&'static str> {
         EventKind::ReadServed { .. } => "read",
         _ => return None,
     })
-}
-
-fn lock_verb(fault: LockFault) -> &'static str {
-    match fault {
-        LockFault::Failover { .. } => "failover",
-        LockFault::Revoke => "revoke",
-        LockFault::Snapshot => "snapshot",
-        LockFault::Restore { .. } => "restore",
-        LockFault::Skip { .. } => "skip",
-        LockFault::Reset => "reset",
-        LockFault::Restart => "restart",
-        LockFault::Split => "split",
-        LockFault::Heal => "heal",
-        LockFault::Clock { .. } => "clock",
-        LockFault::NodeClock { .. } => "node clock",
-        LockFault::NodeCrash { .. } => "node crash",
-    }
-}
-
-fn store_verb(fault: StoreFault) -> &'static str {
-    match fault {
-        StoreFault::Snapshot => "snapshot",
-        StoreFault::Restore { .. } => "restore",
-        StoreFault::Restart => "restart",
-        StoreFault::Collect { .. } => "collect",
-        StoreFault::Delete { .. } => "delete",
-        StoreFault::Slow { .. } => "slow",
-    }
 }
 
 /// The events in their order, each as a step would name it.

@@ -23,7 +23,7 @@ pub fn is_broken(timeline: &str, property: Option<&str>) -> bool {
             headline.as_text() == name
                 || holds(timeline, &format!("expect {name} violated")) == Ok(true)
         }
-        None => parsed.goals().is_empty() && headline.impact() == Impact::Harm,
+        None => parsed.timeline.goals.is_empty() && headline.impact() == Impact::Harm,
     }
 }
 
@@ -41,7 +41,7 @@ pub fn with_goals_of(source: &str, text: &str) -> String {
 
 /// The lines with goals, from 0.
 pub fn goal_lines(text: &str) -> Vec<u32> {
-    Document::parse(text).parsed.goals().iter().map(|goal| goal.line).collect()
+    Document::parse(text).parsed.timeline.goals.iter().map(|goal| goal.line).collect()
 }
 
 /// What a fix promises about a picture: the goals of its proof, or else a property.

@@ -5,8 +5,8 @@ use fencelab::{
         self, Answer, Finding, Options, Report,
         game::{Game, Stake},
     },
-    program::{Diagnostic, Document},
-    timeline::{Severity, ast::Property},
+    program::Document,
+    timeline::{Diagnostic, Severity, ast::Property},
 };
 use fencelab_lesson::{Words, bilingual, holds, level, question::Proof};
 use std::ops::ControlFlow;
@@ -84,7 +84,7 @@ impl<'a> Trial<'a> {
         let terms = level::terms(property.as_deref(), *short_pauses, faults)
             .map_err(|mistake| Remark::of_field(&mistake.path, mistake.message))?;
         let stake = terms.stake;
-        let is_about_any_harm = stake == Stake::Goals && document.parsed.goals().is_empty();
+        let is_about_any_harm = stake == Stake::Goals && document.parsed.timeline.goals.is_empty();
         if is_about_any_harm && !self.counts_any_harm {
             return Err(Remark::of_field(
                 "proof",
@@ -112,7 +112,7 @@ impl<'a> Trial<'a> {
         };
         let report = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
         let answer = match (&game, stake) {
-            (Some(game), _) if !is_about_any_harm => game.answer_within(self.states_max),
+            (Some(game), _) if !is_about_any_harm => game.answer(self.states_max),
             (None, Stake::Property(property)) => self.answer_about(property, report.as_ref()),
             _ => report.as_ref().map_or(Answer::Stopped, |report| report.answer),
         };

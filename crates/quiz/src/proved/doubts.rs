@@ -107,7 +107,7 @@ pub fn harm_beside_goals(draft: &DraftProof, tried: &Tried) -> Option<Mistake> {
 /// A warning for a goal that may be mistyped, and would then make any claim wrong.
 pub fn goal_missed_in_turns(draft: &DraftProof) -> Option<Mistake> {
     let parsed = Document::parse(&draft.text).parsed;
-    let first_goal = parsed.goals().first()?.line as usize;
+    let first_goal = parsed.timeline.goals.first()?.line as usize;
     let in_turns = with_goals_of(&draft.text, &program_of(&parsed)?.in_turn());
     if has_keyword(draft, "lost") || !is_broken(&in_turns, None) {
         return None;

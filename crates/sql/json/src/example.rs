@@ -49,6 +49,9 @@ pub struct Event {
     /// A pause or a delay is longer than this.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub more_than_ms: Option<u64>,
+    /// What came of the statement, in words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<String>,
     /// How many rows the statement has changed or found.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub rows: Option<u64>,

@@ -29,7 +29,7 @@ pub struct Report {
     pub states: u32,
     /// If it's safe.
     pub stops_at: Option<StopsAt>,
-    /// [`fencelab::JSON_VERSION`].
+    /// [`crate::VERSION`].
     pub version: u32,
     /// The answer as one line.
     pub verdict: String,
@@ -169,7 +169,7 @@ pub struct Races {
 pub struct Unreadable {
     /// There's at least one.
     pub diagnostics: Vec<Diagnostic>,
-    /// [`fencelab::JSON_VERSION`].
+    /// [`crate::VERSION`].
     pub version: u32,
 }
 

@@ -12,7 +12,7 @@ use crate::{
     },
     script::{file::Lock, mistake::Mistake},
 };
-use fencelab::{JSON_VERSION, explore::Answer, wording::Lang};
+use fencelab::{explore::Answer, printable::visible, wording::Lang};
 use fencelab_sql_json as json;
 use serde::Serialize;
 use std::{collections::BTreeSet, time::Duration};
@@ -44,7 +44,7 @@ pub fn report(report: &Report, lang: Lang) -> String {
             violation: from_zero(&report.rejecting_lines.violation),
             zero_rows: from_zero(&report.rejecting_lines.no_row),
         }),
-        version: JSON_VERSION,
+        version: json::VERSION,
         verdict,
         points,
         guards: from_zero(&report.rejecting_lines.guards),
@@ -59,7 +59,7 @@ pub fn report(report: &Report, lang: Lang) -> String {
 #[must_use]
 pub fn unreadable(mistake: &Mistake, lang: Lang) -> String {
     let diagnostics = mistake.all().map(|mistake| diagnostic(mistake, lang)).collect();
-    pretty(&json::Unreadable { diagnostics, version: JSON_VERSION })
+    pretty(&json::Unreadable { diagnostics, version: json::VERSION })
 }
 
 fn pretty(value: &impl Serialize) -> String {
@@ -148,6 +148,7 @@ fn event(Event { worker, kind, .. }: &Event, lang: Lang) -> json::Event {
     };
     let statement = |name: &str, line: u32, text: &str| json::Event {
         line: Some(line - 1),
+        result: wording::after_statement(kind, lang).as_deref().map(visible),
         statement: Some(text.to_owned()),
         ..plain(name)
     };

@@ -6,8 +6,7 @@ use super::{
     typed::{TypedLine, in_quotes, span_of},
 };
 use crate::timeline::{
-    diagnostics::cause::MERMAID_ARROW,
-    grammar::{ACTIONS, Parsed, Problem},
+    grammar::{ACTIONS, Habit, Parsed},
     words::{Edit, find_keyword, parse_time, spell_name},
 };
 
@@ -83,7 +82,7 @@ pub(super) fn repair_mermaid(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair
     let mut top = parsed.whole_line(parsed.line_of(span.start));
     top.end = top.start;
     edits.insert(0, Edit { span: top, text: headers.collect() });
-    vec![Repair { problem: Problem::WrongArrow { arrow: MERMAID_ARROW.into() }, span, edits }]
+    vec![Repair { problem: Habit::Mermaid.into(), span, edits }]
 }
 
 fn parse_mermaid_line(line: &str, is_diagram: bool) -> Option<Mermaid<'_>> {

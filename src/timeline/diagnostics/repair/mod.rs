@@ -9,6 +9,7 @@ mod remarks;
 mod schedule;
 mod stages;
 mod times_of_day;
+mod token_words;
 mod tokens;
 mod typed;
 mod watchdog;

@@ -6,7 +6,7 @@ use super::{
     typed::{TypedLine, TypedWord, span_of},
 };
 use crate::timeline::{
-    grammar::{ACTIONS, ALL_SETTINGS, Parsed, Problem, is_fault},
+    grammar::{ACTIONS, ALL_SETTINGS, Habit, Parsed, is_fault},
     words::{Edit, PieceKind, UNSUPPORTED, closest_match, is_name, parse_time},
 };
 
@@ -40,7 +40,7 @@ pub(super) fn repair_unquoted_names(parsed: &Parsed, lines: &[TypedLine]) -> Vec
     }
 
     let Some(span) = edits.first().map(|edit| edit.span) else { return Vec::new() };
-    let problem = Problem::BadName { word: span.of(parsed.text()).into() };
+    let problem = Habit::NameNeedsQuotes { word: span.of(parsed.text()).into() }.into();
     vec![Repair { problem, span, edits }]
 }
 

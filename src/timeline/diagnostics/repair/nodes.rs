@@ -5,8 +5,7 @@ use super::{
     typed::{TypedLine, TypedWord, before_arrow, end_of, span_of},
 };
 use crate::timeline::{
-    diagnostics::cause::NODES_PREFIX,
-    grammar::{NameKind, Parsed, Problem},
+    grammar::{Code, Habit, NameKind, Parsed, Problem},
     words::{Edit, PieceKind, Span, spell_name},
 };
 
@@ -24,10 +23,8 @@ pub(super) fn repair_nodes(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair> 
     all
 }
 
-/// `nodes` is what follows `on` in the setting that was meant.
-fn mistake(parsed: &Parsed, span: Span, nodes: &str) -> Problem {
-    let known = format!("{NODES_PREFIX}{nodes}").into();
-    Problem::UnknownSetting { word: span.of(parsed.text()).into(), known }
+fn node_list(parsed: &Parsed, span: Span) -> Problem {
+    Habit::NodeList { word: span.of(parsed.text()).into() }.into()
 }
 
 /// `lock L 5 nodes`, `lock L nodes 5`, `lock A, B, C`
@@ -42,15 +39,10 @@ fn node_count(parsed: &Parsed, line: &TypedLine) -> Option<Repair> {
     if let Some(names) = rest.get(..2 * listed - 1).filter(|_| listed > 2) {
         let span = span_of(names);
         let meant = format!("{listed} nodes");
-        return Some(Repair::replacing(
-            mistake(parsed, span, &meant),
-            span,
-            format!("L  {NODES_PREFIX}{meant}"),
-        ));
+        return Some(Repair::replacing(node_list(parsed, span), span, format!("L  on {meant}")));
     }
 
-    let error =
-        line.error.filter(|error| matches!(error.problem, Problem::UnknownSetting { .. }))?;
+    let error = line.error.filter(|error| error.code() == Code::UnknownSetting)?;
     let start =
         rest.iter().position(|word| word.span.end > error.span.start).filter(|at| *at > 0)?;
     let start = start - usize::from(rest[start - 1].is_number() && rest[start].is_any(&NODES));
@@ -68,8 +60,8 @@ fn node_count(parsed: &Parsed, line: &TypedLine) -> Option<Repair> {
 
     let span = span_of(&rest[start..start + length]);
     let meant = format!("{} nodes", count.text);
-    let on = if rest[start - 1].spells("on") { "" } else { NODES_PREFIX };
-    Some(Repair::replacing(mistake(parsed, span, &meant), span, format!("{on}{meant}")))
+    let on = if rest[start - 1].spells("on") { "" } else { "on " };
+    Some(Repair::replacing(node_list(parsed, span), span, format!("{on}{meant}")))
 }
 
 /// The name of the lock that is on nodes, if there's just one. With `has_count`, a repair makes it so.
@@ -87,11 +79,7 @@ fn without_lock(parsed: &Parsed, line: &TypedLine, has_count: bool) -> Option<Re
         return None;
     }
     let text = format!("{} node", lock_on_nodes(parsed, has_count)?);
-    Some(Repair::replacing(
-        Problem::MissingName { kind: NameKind::Lock.as_text() },
-        node.span,
-        text,
-    ))
+    Some(Repair::replacing(Problem::MissingName { kind: NameKind::Lock }, node.span, text))
 }
 
 /// `L nodes 4, 5 crash 1s` takes a line for each node.
@@ -114,7 +102,7 @@ fn several_nodes(parsed: &Parsed, line: &TypedLine) -> Option<Repair> {
         Edit { span, text: format!("node {}", numbers[0]) },
         Edit { span: end_of(&line.words), text: further.collect() },
     ];
-    Some(Repair { problem: mistake(parsed, span, "nodes"), span, edits })
+    Some(Repair { problem: node_list(parsed, span), span, edits })
 }
 
 /// `A acquire nodes 1, 2, 3` has no fix: the faults that it takes depend on the story.
@@ -123,7 +111,7 @@ fn chosen_by_client(parsed: &Parsed, line: &TypedLine) -> Option<Repair> {
     let rest = before_arrow(&line.words[action + 1..]);
     let has_nodes = rest.iter().any(|word| word.spells("node")) && rest.iter().any(is_node_list);
     let span = span_of(rest);
-    has_nodes.then(|| Repair { problem: mistake(parsed, span, "nodes"), span, edits: Vec::new() })
+    has_nodes.then(|| Repair { problem: node_list(parsed, span), span, edits: Vec::new() })
 }
 
 fn is_node_list(word: &TypedWord) -> bool {

@@ -5,8 +5,7 @@ use super::{
     typed::{TypedLine, TypedWord, after_colon, before_arrow, end_of, in_quotes, span_of},
 };
 use crate::timeline::{
-    diagnostics::cause::NOTE_KEYWORD,
-    grammar::{Parsed, Problem},
+    grammar::{Code, Habit, Parsed},
     words::{Edit, PieceKind, Span, UNSUPPORTED, is_claim, quoted_text},
 };
 
@@ -34,7 +33,7 @@ fn without_quotes(parsed: &Parsed, keyword: &TypedWord, rest: &[TypedWord]) -> O
         return None;
     }
     let span = span_of(words);
-    let problem = Problem::UnknownStatement { word: keyword.text.into() };
+    let problem = Habit::TextNeedsQuotes { word: keyword.text.into() }.into();
     Some(Repair::replacing(problem, span, in_quotes(span.of(parsed.text()))))
 }
 
@@ -50,11 +49,7 @@ pub(super) fn repair_notes(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair> 
             Some(keyword) if is_at_error(&line.words[keyword]) => {
                 without_quotes(parsed, &line.words[keyword], &line.words[keyword + 1..])
             }
-            _ if matches!(
-                error.problem,
-                Problem::Leftover { .. } | Problem::UnknownSetting { .. }
-            ) =>
-            {
+            _ if matches!(error.code(), Code::Leftover | Code::UnknownSetting) => {
                 let start = line.words.iter().position(is_at_error).filter(|start| *start > 1);
                 start.and_then(|start| without_keyword(parsed, &line.words, start))
             }
@@ -92,7 +87,7 @@ fn on_own_line(
         edits.push(Edit { span: whole, text: String::new() });
     }
 
-    let problem = Problem::MissingAction { name: NOTE_KEYWORD.into(), known: "".into() };
+    let problem = Habit::NoteOnOwnLine.into();
     Some(Repair { problem, span: line.words[keyword].span, edits })
 }
 
@@ -123,8 +118,7 @@ fn without_keyword(parsed: &Parsed, words: &[TypedWord], start: usize) -> Option
 
     let span = span_of(rest);
     let note = format!("note {}", in_quotes(remark));
-    let problem =
-        Problem::UnknownSetting { word: span.of(parsed.text()).into(), known: NOTE_KEYWORD.into() };
+    let problem = Habit::Remark { word: span.of(parsed.text()).into() }.into();
     let is_apart = words[start - 1].span.end < span.start;
     Some(Repair::replacing(problem, span, if is_apart { note } else { format!("  {note}") }))
 }

@@ -4,7 +4,7 @@ use super::{fix::Repair, typed::TypedLine};
 use crate::{
     time::Ms,
     timeline::{
-        grammar::{Parsed, Problem},
+        grammar::{Habit, Parsed},
         words::{Edit, fold, spell_time},
     },
 };
@@ -32,7 +32,7 @@ pub(super) fn repair_times_of_day(_: &Parsed, lines: &[TypedLine]) -> Vec<Repair
     // A single one doesn't say when anything happens.
     let Some((label, _)) = first.filter(|_| edits.len() > 1) else { return Vec::new() };
     vec![Repair {
-        problem: Problem::BadDuration { word: label.text.into() },
+        problem: Habit::TimeOfDay { word: label.text.into() }.into(),
         span: label.span,
         edits,
     }]

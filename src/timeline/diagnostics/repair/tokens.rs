@@ -2,14 +2,11 @@
 
 use super::{
     fix::Repair,
+    token_words::means_token,
     typed::{TypedLine, TypedWord, span_of},
 };
 use crate::timeline::{
-    diagnostics::{
-        cause::{TOKEN_CLAIM, TOKEN_KEYWORD, TOKEN_OPTION, TOKEN_SETTING},
-        token_words::means_token,
-    },
-    grammar::{Parsed, Problem},
+    grammar::{Habit, Parsed, Problem},
     words::{PieceKind, Span, fold},
 };
 
@@ -80,7 +77,12 @@ fn phrase(parsed: &Parsed, before: &[TypedWord], rest: &[TypedWord]) -> Option<R
     if fold(typed.of(text)) == keyword || phrase[0].spells("tokens") {
         return None;
     }
-    let problem = Problem::UnknownSetting { word: typed.of(text).into(), known: keyword.into() };
+    let word = typed.of(text).into();
+    let problem = if keyword == "version" {
+        Problem::UnknownSetting { word, known: keyword.into() }
+    } else {
+        Habit::TokenSynonym { word, keyword }.into()
+    };
     Some(match number(after) {
         Some(number) => Repair::replacing(
             problem,
@@ -105,24 +107,22 @@ fn keyword_between(
         let sources = ["from", "global", "sequence", "log", "uuid", "client-time"];
         let has_source = has_number || after.first()?.is_any(&sources);
         (before.len() > 1 && has_source && !previous.spells("tokens"))
-            .then_some((TOKEN_SETTING, " from "))
+            .then_some(("tokens", " from "))
     } else if opening.spells("store") {
         // Comparing a generation with the one that was read is compare-and-set, and no fence.
         let is_version = after.get(1)?.spells("read");
-        previous
-            .spells("accepts")
-            .then_some((if is_version { "version" } else { TOKEN_KEYWORD }, " "))
+        previous.spells("accepts").then_some((if is_version { "version" } else { "token" }, " "))
     } else if previous.is_any(&["with", "without", "keeps"]) {
-        Some((TOKEN_KEYWORD, " "))
+        Some(("token", " "))
     } else if !has_number {
         None
     } else if matches!(previous.kind, PieceKind::Arrow | PieceKind::Comma) {
-        Some((TOKEN_KEYWORD, "="))
+        Some(("token", "="))
     } else if follows(&["acquire", "renew", "mint"]) && !follows(&["write"]) {
-        Some((TOKEN_CLAIM, "="))
+        Some(("-> token", "="))
     } else {
         // In `write epoch=5`, the words are the value.
-        (follows(&["write"]) && !previous.spells("write")).then_some((TOKEN_OPTION, " "))
+        (follows(&["write"]) && !previous.spells("write")).then_some(("with token", " "))
     }
 }
 

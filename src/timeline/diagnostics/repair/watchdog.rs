@@ -9,7 +9,7 @@ use super::{
 use crate::{
     time::Ms,
     timeline::{
-        grammar::{Parsed, Problem},
+        grammar::{Habit, Parsed},
         words::{Edit, Span, WATCHDOG, parse_time, spell_time},
     },
 };
@@ -39,10 +39,8 @@ pub(super) fn repair_watchdogs(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repa
     let phrases = lines.iter().filter_map(|line| Phrase::find(parsed, line, line.error?.span));
     phrases
         .map(|phrase| {
-            phrase.repair(
-                parsed,
-                phrase.for_job_or_lock(lines).or_else(|| phrase.for_client(parsed, lines)),
-            )
+            phrase
+                .repair(phrase.for_job_or_lock(lines).or_else(|| phrase.for_client(parsed, lines)))
         })
         .collect()
 }
@@ -56,7 +54,7 @@ pub(super) fn repair_watchdog_in_program(
 ) -> Option<Repair> {
     let phrase = Phrase::find(parsed, line, error)?;
     let edits = phrase.for_job_or_lock(lines).or_else(|| phrase.for_worker(parsed, lines));
-    Some(phrase.repair(parsed, edits))
+    Some(phrase.repair(edits))
 }
 
 impl<'w> Phrase<'w> {
@@ -98,11 +96,8 @@ impl<'w> Phrase<'w> {
         Some(Self { line, before: &words[..start], span, lock, interval })
     }
 
-    fn repair(&self, parsed: &Parsed, edits: Option<Vec<Edit>>) -> Repair {
-        let problem = Problem::UnknownSetting {
-            word: self.span.of(parsed.text()).into(),
-            known: self.option().into(),
-        };
+    fn repair(&self, edits: Option<Vec<Edit>>) -> Repair {
+        let problem = Habit::Watchdog { option: self.option() }.into();
         let mut edits = edits.unwrap_or_default();
         edits.sort_by_key(|edit| edit.span);
         Repair { problem, span: self.span, edits }

@@ -6,6 +6,7 @@ use crate::{
     timeline::{
         grammar::{
             error::{Diagnostic, ParseError, error_at},
+            habit::Habit,
             problem::Problem,
         },
         words::{
@@ -162,7 +163,10 @@ fn bad_time(word: Word, error: MsError) -> ParseError {
             (Problem::NoUnit { number: quote }, read_time(&format!("{}s", word.text)).ok())
         }
         MsError::TooLong => (Problem::DurationTooLong { word: quote }, None),
-        MsError::BadUnit | MsError::BadNumber => (Problem::BadDuration { word: quote }, None),
+        MsError::BadUnit | MsError::BadNumber => match Habit::of_bad_time(word.text) {
+            Some(habit) => (habit.into(), None),
+            None => (Problem::BadDuration { word: quote }, None),
+        },
     };
     let bad = Diagnostic::at(problem, word);
     bad.with_fix_if_any(word.span, meant.map(|(_, plain)| plain)).into()

@@ -13,6 +13,7 @@ use crate::{
             clock::parse_clock_offset,
             cursor::Cursor,
             error::{Diagnostic, ParseError, error_at},
+            habit::Habit,
             name_kind::NameKind,
             problem::Problem,
             symbols::{Symbol, SymbolTable},
@@ -176,8 +177,7 @@ fn parse_partition(
 
     // `A partition 40s` has the same cause as `A partition for 40s`.
     if first_char(cursor.peek().text).is_ascii_digit() {
-        let problem = Problem::UnknownSetting { word: "for".into(), known: "".into() };
-        return Err(error_at(problem, cursor.peek_amount(true)));
+        return Err(error_at(Habit::UnwantedDuration, cursor.peek_amount(true)));
     }
     Ok(ClientFault::Partition { from, keeps_messages })
 }

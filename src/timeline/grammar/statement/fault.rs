@@ -5,11 +5,12 @@ use crate::{
     ids::{LockId, RowId, StoreId},
     time::Ms,
     timeline::{
-        ast::{LockFault, Statement, StoreFault},
+        ast::{LockFault, LockFaultKind, Statement, StoreFault, StoreFaultKind},
         grammar::{
             clock::parse_clock_offset,
             cursor::Cursor,
             error::{ParseError, error_at},
+            habit::Habit,
             name_kind::NameKind,
             problem::Problem,
             symbols::SymbolTable,
@@ -18,45 +19,70 @@ use crate::{
     },
 };
 
-/// The first word of a fault, and the parser for the rest.
-type FaultParser<F> = (&'static str, fn(&mut Cursor, &mut SymbolTable) -> Result<F, ParseError>);
+/// Parses what follows a fault's keyword.
+type FaultParser<F> = fn(&mut Cursor, &mut SymbolTable) -> Result<F, ParseError>;
 
-pub(crate) const LOCK_FAULTS: [FaultParser<LockFault>; 10] = [
-    ("revoke", |_, _| Ok(LockFault::Revoke)),
-    ("failover", |cursor, _| failover(cursor)),
-    ("snapshot", |_, _| Ok(LockFault::Snapshot)),
-    ("restore", |cursor, _| {
-        let has_bump = cursor.eat_optional("bump")?;
-        Ok(LockFault::Restore { bump: if has_bump { cursor.count()? } else { 0 } })
-    }),
-    ("skip", |cursor, _| Ok(LockFault::Skip { by: cursor.count()? })),
-    ("reset", |_, _| Ok(LockFault::Reset)),
-    ("restart", |_, _| Ok(LockFault::Restart)),
-    ("split", |_, _| Ok(LockFault::Split)),
-    ("heal", |_, _| Ok(LockFault::Heal)),
-    ("clock", |cursor, _| Ok(LockFault::Clock { by_ms: parse_clock_offset(cursor)? })),
-];
+/// `None` for the faults of a node, which `parse_node_fault` reads.
+fn lock_fault_parser(kind: LockFaultKind) -> Option<FaultParser<LockFault>> {
+    Some(match kind {
+        LockFaultKind::Revoke => |_, _| Ok(LockFault::Revoke),
+        LockFaultKind::Failover => |cursor, _| failover(cursor),
+        LockFaultKind::Snapshot => |_, _| Ok(LockFault::Snapshot),
+        LockFaultKind::Restore => |cursor, _| {
+            let has_bump = cursor.eat_optional("bump")?;
+            Ok(LockFault::Restore { bump: if has_bump { cursor.count()? } else { 0 } })
+        },
+        LockFaultKind::Skip => |cursor, _| Ok(LockFault::Skip { by: cursor.count()? }),
+        LockFaultKind::Reset => |_, _| Ok(LockFault::Reset),
+        LockFaultKind::Restart => |_, _| Ok(LockFault::Restart),
+        LockFaultKind::Split => |_, _| Ok(LockFault::Split),
+        LockFaultKind::Heal => |_, _| Ok(LockFault::Heal),
+        LockFaultKind::Clock => {
+            |cursor, _| Ok(LockFault::Clock { by_ms: parse_clock_offset(cursor)? })
+        }
+        LockFaultKind::NodeCrash | LockFaultKind::NodeClock => return None,
+    })
+}
 
-pub(crate) const STORE_FAULTS: [FaultParser<StoreFault>; 6] = [
-    ("snapshot", |_, _| Ok(StoreFault::Snapshot)),
-    ("restore", |cursor, _| Ok(StoreFault::Restore { raising: cursor.eat_optional("raising")? })),
-    ("collect", |cursor, names| Ok(StoreFault::Collect { row: row(cursor, names)? })),
-    ("delete", |cursor, names| {
-        Ok(StoreFault::Delete { row: row(cursor, names)?.unwrap_or_default() })
-    }),
-    ("restart", |_, _| Ok(StoreFault::Restart)),
-    ("slow", |cursor, _| Ok(StoreFault::Slow { by: cursor.time("slow 5s")?.value })),
-];
+fn store_fault_parser(kind: StoreFaultKind) -> FaultParser<StoreFault> {
+    match kind {
+        StoreFaultKind::Snapshot => |_, _| Ok(StoreFault::Snapshot),
+        StoreFaultKind::Restore => {
+            |cursor, _| Ok(StoreFault::Restore { raising: cursor.eat_optional("raising")? })
+        }
+        StoreFaultKind::Collect => {
+            |cursor, names| Ok(StoreFault::Collect { row: row(cursor, names)? })
+        }
+        StoreFaultKind::Delete => {
+            |cursor, names| Ok(StoreFault::Delete { row: row(cursor, names)?.unwrap_or_default() })
+        }
+        StoreFaultKind::Restart => |_, _| Ok(StoreFault::Restart),
+        StoreFaultKind::Slow => {
+            |cursor, _| Ok(StoreFault::Slow { by: cursor.time("slow 5s")?.value })
+        }
+    }
+}
+
+/// The keyword and the parser of each fault of a lock on one server.
+fn lock_faults() -> impl Iterator<Item = (&'static str, FaultParser<LockFault>)> + Clone {
+    LockFaultKind::ALL
+        .into_iter()
+        .filter_map(|kind| Some((kind.as_text(), lock_fault_parser(kind)?)))
+}
+
+fn store_faults() -> impl Iterator<Item = (&'static str, FaultParser<StoreFault>)> + Clone {
+    StoreFaultKind::ALL.into_iter().map(|kind| (kind.as_text(), store_fault_parser(kind)))
+}
 
 /// Whether a fault can start with this word.
 pub(crate) fn is_fault(word: &str) -> bool {
     is_lock_fault(word)
-        || STORE_FAULTS.iter().any(|(keyword, _)| spells(word, keyword))
+        || store_faults().any(|(keyword, _)| spells(word, keyword))
         || spells(word, "node")
 }
 
 fn is_lock_fault(word: &str) -> bool {
-    LOCK_FAULTS.iter().any(|(keyword, _)| spells(word, keyword))
+    lock_faults().any(|(keyword, _)| spells(word, keyword))
 }
 
 /// `row X`, or nothing.
@@ -82,7 +108,10 @@ pub(super) fn parse_lock_fault(
     }
 
     let (fault, length) = match names.locks.get(lock.index()).map_or(0, |spec| spec.nodes) {
-        0 => (parse_fault(cursor, names, name, &LOCK_FAULTS)?, Span::default()),
+        0 if spells(cursor.peek().text, "node") => {
+            return Err(error_at(Habit::LockWithoutNodes, cursor.peek()));
+        }
+        0 => (parse_fault(cursor, names, name, lock_faults())?, Span::default()),
         nodes => parse_node_fault(cursor, name, nodes)?,
     };
     Ok(Statement::LockFault(lock, fault, length))
@@ -157,20 +186,23 @@ pub(super) fn parse_store_fault(
     name: Word,
     store: StoreId,
 ) -> Result<Statement, ParseError> {
-    Ok(Statement::StoreFault(store, parse_fault(cursor, names, name, &STORE_FAULTS)?))
+    if find_keyword(cursor.peek().text, &["failover", "fail"]).is_some() {
+        return Err(error_at(Habit::StoreFailover, cursor.peek()));
+    }
+    Ok(Statement::StoreFault(store, parse_fault(cursor, names, name, store_faults())?))
 }
 
 fn parse_fault<F>(
     cursor: &mut Cursor,
     names: &mut SymbolTable,
     name: Word,
-    faults: &[FaultParser<F>],
+    faults: impl Iterator<Item = (&'static str, FaultParser<F>)> + Clone,
 ) -> Result<F, ParseError> {
-    if let Some((_, rest)) = faults.iter().find(|(keyword, _)| cursor.eat(keyword)) {
+    if let Some((_, rest)) = faults.clone().find(|(keyword, _)| cursor.eat(keyword)) {
         return rest(cursor, names);
     }
-    let known: Vec<&str> = faults.iter().map(|(keyword, _)| *keyword).collect();
-    Err(unknown_fault(cursor, name, &known, &fault_list(faults)))
+    let known: Vec<&str> = faults.map(|(keyword, _)| keyword).collect();
+    Err(unknown_fault(cursor, name, &known, &known.join(", ")))
 }
 
 /// The diagnostic for a word that is no fault, or for a missing one. `words` shows what is possible.
@@ -187,10 +219,4 @@ fn unknown_fault(cursor: &Cursor, name: Word, known: &[&str], words: &str) -> Pa
             error_at(Problem::MissingAction { name, known }, cursor.peek())
         }
     }
-}
-
-/// The keywords of these faults, as a problem lists them in `known`.
-pub(crate) fn fault_list<F>(faults: &[FaultParser<F>]) -> String {
-    let keywords: Vec<&str> = faults.iter().map(|(keyword, _)| *keyword).collect();
-    keywords.join(", ")
 }

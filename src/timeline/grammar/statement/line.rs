@@ -13,6 +13,7 @@ use crate::{
             claim::parse_claims,
             cursor::Cursor,
             error::{Diagnostic, ParseError, error_at},
+            habit::Habit,
             name_kind::NameKind,
             problem::Problem,
             symbols::{Symbol, SymbolTable},
@@ -145,16 +146,16 @@ fn parse_statement(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<State
 
 /// The diagnostic for a line whose second word isn't an action. The first word may be the problem.
 fn missing_action(cursor: &Cursor, names: &mut SymbolTable, first: Word) -> ParseError {
-    if find_keyword(first.text, &["if", "else", "repeat", "while", "try"]).is_some()
+    if let Some(word) = find_keyword(first.text, &["if", "else", "repeat", "while", "try"])
         && !names.is_client(first.text)
     {
-        return error_at(Problem::UnknownStatement { word: first.text.into() }, first);
+        return error_at(Habit::ControlFlow { word }, first);
     }
     if find_keyword(first.text, &ACTIONS).is_some()
         && !names.is_client(first.text)
         && closest_match(cursor.peek().text, &ACTIONS).is_none()
     {
-        return error_at(Problem::MissingName { kind: NameKind::Subject.as_text() }, first);
+        return error_at(Problem::MissingName { kind: NameKind::Subject }, first);
     }
     if cursor.at_punctuation() {
         return cursor.stray_piece();

@@ -8,7 +8,7 @@ mod options;
 mod write;
 
 pub(crate) use action::{ACTIONS, action_parser, parse_lock_name};
-pub(crate) use fault::{LOCK_FAULTS, STORE_FAULTS, fault_list, is_fault};
+pub(crate) use fault::is_fault;
 pub(crate) use line::parse_statement_line;
 pub(crate) use lookahead::{is_goal, is_subject, lock_expiry, opening_keyword};
 pub(crate) use options::{WORK_OPTIONS, WRITE_OPTIONS};

@@ -3,7 +3,7 @@
 use crate::view::Words;
 use fencelab::{
     JSON_VERSION,
-    explore::{Answer, Example, FaultKind, Finding, Near, PolicyReport, Reason, Remedy, Report},
+    explore::{Answer, FaultKind, Finding, Near, PolicyReport, Reason, Remedy, Report},
     ids::StoreId,
     store::Policy,
     wording::{self, Lang, report as words},
@@ -52,8 +52,7 @@ struct ChangeView<'a> {
 
 #[derive(Serialize)]
 struct ExampleView {
-    #[serde(flatten)]
-    example: Example,
+    text: String,
     problem: &'static str,
     name: Words,
     sentence: Words,
@@ -143,7 +142,7 @@ fn examples(findings: &[Finding]) -> Vec<ExampleView> {
 
 fn example(finding: &Finding) -> ExampleView {
     ExampleView {
-        example: finding.clone().into(),
+        text: finding.text.clone(),
         problem: finding.problem.as_text(),
         name: Words::of(|lang| words::problem(finding.problem, lang)),
         sentence: Words::of(|lang| words::finding(finding, lang)),

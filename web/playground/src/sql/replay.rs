@@ -140,11 +140,11 @@ impl<'a> Replay<'a> {
     }
 }
 
-/// The released JSON has a statement's result only in `says`, after the statement and an arrow.
 fn log_entry(event: &Event) -> LogEntry {
-    let statement =
-        event.statement.as_deref().filter(|statement| event.says.starts_with(statement));
-    let code = statement.unwrap_or_default().to_owned();
-    let result = event.says[code.len()..].trim_start_matches([' ', '→']).to_owned();
+    let code = event.statement.clone().unwrap_or_default();
+    let result = match event.statement {
+        Some(_) => event.result.clone().unwrap_or_default(),
+        None => event.says.clone(),
+    };
     LogEntry { code, is_in_application: false, result }
 }

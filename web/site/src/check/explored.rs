@@ -4,7 +4,9 @@ use crate::{check::report::Report, content::folder::mistake};
 use fencelab::{
     explore::{self, Answer, Options},
     program::Document,
-    timeline, wording,
+    timeline,
+    timeline::Code,
+    wording,
 };
 use fencelab_lesson::{Words, bilingual};
 use std::ops::ControlFlow;
@@ -29,7 +31,7 @@ pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {
     let document = Document::parse(text);
     for diagnostic in &document.diagnostics {
         // A timeline is one order, which may leave a goal's row alone. A program stands for all orders.
-        let has_idle_goal = document.is_program && diagnostic.code() == "unwritten-goal";
+        let has_idle_goal = document.is_program && diagnostic.code() == Code::UnwrittenGoal;
         if has_idle_goal || !diagnostic.is_pitfall() {
             report.problem(place, Words::of(|lang| diagnostic.message(lang)));
         }

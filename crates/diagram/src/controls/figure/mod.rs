@@ -266,7 +266,7 @@ impl Figure {
         let bands = self.slider.bands(&self.story, handle.anchor.plus(most).plus(Ms(1)));
         // If the outcomes aren't known, nothing is promised.
         let Some(first) = bands.first() else { return "" };
-        if bands.iter().all(|band| band.kind() == first.kind()) {
+        if bands.iter().all(|band| band.outcome.as_text() == first.outcome.as_text()) {
             words.same
         } else if bands.iter().all(|band| band.impact() == first.impact()) {
             words.no_better

@@ -15,7 +15,7 @@ use crate::{
 };
 use fencelab::{
     sim::{Event, EventId, Place},
-    verdict::{Impact, Outcome, Property, Violation},
+    verdict::{Impact, Property, Violation, loses_by_repeating},
     wording::Lang,
 };
 
@@ -29,7 +29,7 @@ pub fn worth_telling(story: &Story) -> impl DoubleEndedIterator<Item = (Property
         story.draws_harm && matches!(story.headline.impact(), Impact::Risk | Impact::Harm);
     let needs_order = story.timeline().stores.iter().any(|store| store.policy.value.is_fence());
     // A payment that is made twice replaces the first in its row, but that one isn't lost.
-    let is_doubled = matches!(story.run.outcome, Outcome::Doubled { .. });
+    let is_doubled = loses_by_repeating(&story.run.events, &story.run.verdicts);
     let verdicts = story.run.verdicts.iter().filter(move |verdict| {
         let matters = match verdict.property {
             Property::GrantOrderBroken | Property::TokensRegressed => needs_order,
@@ -102,7 +102,7 @@ pub fn view(canvas: &Canvas) -> Shape {
     let missed = story.headline.events.last().filter(|event| {
         story.has_goals()
             && story.draws_harm
-            && story.headline.impact() == Impact::Harm
+            && story.run.outcome.impact() == Impact::Harm
             && canvas.reveal.tells(**event)
     });
     for (property, violation) in told(canvas) {

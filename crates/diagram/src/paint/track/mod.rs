@@ -47,7 +47,8 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
     let mut bands = canvas.slider.bands(canvas.story, canvas.track_end);
     // Outcomes that differ only in their details are one band.
     bands.dedup_by(|later, earlier| {
-        let is_alike = later.kind() == earlier.kind() && later.impact() == earlier.impact();
+        let is_alike = later.outcome.as_text() == earlier.outcome.as_text()
+            && later.impact() == earlier.impact();
         if is_alike {
             earlier.until = later.until;
         }
@@ -102,7 +103,7 @@ fn band(canvas: &Canvas, handle: &Handle, band: Band, label: Option<Label>) -> S
         band.sentence(canvas.story, canvas.lang)
     };
     group()
-        .word("data-band", band.kind())
+        .word("data-band", band.outcome.as_text())
         .word("data-impact", band.impact().as_text())
         .class(if is_current { "fl-band fl-on" } else { "fl-band" })
         .with(Shape::new("title").says(sentence))

@@ -14,13 +14,6 @@ use fencelab::{
 
 /// An outcome on the track. Colour mustn't be the only sign of a narrow band.
 pub fn outcome(band: Band, lang: Lang) -> Vec<String> {
-    if band.kind() == "goal-missed" {
-        return vec![
-            say!(lang, zh: "不符合要求", en: "goal missed"),
-            say!(lang, zh: "出错", en: "harm"),
-        ];
-    }
-
     let outcome = band.outcome;
     let shorter = match outcome.impact() {
         _ if matches!(outcome, Outcome::LetIn { .. }) => Some(say!(lang, zh: "迟到", en: "late")),

@@ -56,8 +56,11 @@ pub fn event(kind: &EventKind, lang: Lang) -> String {
             let time = time::length(*duration, lang);
             say!(lang, zh: "等了{time}以上", en: "waits for more than {time}")
         }
-        EventKind::Ran { text, .. } => {
-            format!("{text}  → {}", statement_result(kind, lang)).replace('\n', "␊")
+        EventKind::Ran { text, .. }
+        | EventKind::Sent { text, .. }
+        | EventKind::Waits { text, .. } => {
+            let result = after_statement(kind, lang).map(|result| format!("  → {result}"));
+            format!("{text}{}", result.unwrap_or_default()).replace('\n', "␊")
         }
         EventKind::Rejected { rolls_back: false } => say!(lang, zh: "被拒绝", en: "is rejected"),
         EventKind::Rejected { rolls_back: true } => {
@@ -68,21 +71,25 @@ pub fn event(kind: &EventKind, lang: Lang) -> String {
             say!(lang, zh: "没有收到响应，会再发一次", en: "gets no answer, and will send it again")
         }
         EventKind::Crashed => say!(lang, zh: "崩溃", en: "crashes"),
-        EventKind::Sent { text, violated: None, .. } => text.replace('\n', "␊"),
-        EventKind::Sent { text, violated: Some(message), .. } => {
-            format!("{text}  → {message}").replace('\n', "␊")
-        }
-        EventKind::Waits { text, holders, .. } => {
-            let holders = holders.join(&say!(lang, zh: "或", en: " or "));
-            let outcome = say!(lang, zh: "等{holders}释放锁", en: "waits for {holders}");
-            format!("{text}  → {outcome}").replace('\n', "␊")
-        }
         EventKind::PausedInside(_) => say!(lang,
             zh: "开始执行这条语句：已经取了快照，还没有加锁",
             en: "begins this statement: it has its snapshot, but not yet its lock"),
         EventKind::Uncommitted => say!(lang, zh: "还没有提交", en: "hasn't committed yet"),
         EventKind::Committed => say!(lang, zh: "提交", en: "commits"),
     })
+}
+
+/// What came of an event's statement, if that is known.
+pub(crate) fn after_statement(kind: &EventKind, lang: Lang) -> Option<String> {
+    match kind {
+        EventKind::Ran { .. } => Some(statement_result(kind, lang)),
+        EventKind::Sent { violated, .. } => violated.clone(),
+        EventKind::Waits { holders, .. } => {
+            let holders = holders.join(&say!(lang, zh: "或", en: " or "));
+            Some(say!(lang, zh: "等{holders}释放锁", en: "waits for {holders}"))
+        }
+        _ => None,
+    }
 }
 
 /// What a statement has changed or found: `1 row found, fence = 40`. Empty for any other event.

@@ -155,7 +155,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
 fn room(figure: &Figure, lang: Lang) -> Html {
     let bands = figure.slider.bands(&figure.story, figure.end).into_iter();
     each(bands.map(|band| {
-        let own = figure.authors_sentence(band.kind());
+        let own = figure.authors_sentence(band.outcome.as_text());
         let sentence = own.unwrap_or_else(|| band.sentence(&figure.story, lang));
         html! { <p key={band.from.0}>{ in_phrases(&sentence) }</p> }
     }))

@@ -6,9 +6,9 @@ use fencelab::{Headline, timeline::parse, verdict::Impact, wording};
 pub fn missed_goal(state: &State) -> Option<String> {
     let parsed = parse(&state.timeline.as_ref()?.0);
     let run = fencelab::run(&parsed.timeline);
-    let mut goals = parsed.goals().iter().filter(|it| !it.always);
-    let headline = goals.find_map(|goal| Headline::of_goal(&parsed, &run, goal))?;
-    Some(wording::headline(&headline, &named(state, &parsed.timeline.cast), state.data.lang))
+    let missed = run.missed_goals.iter().find(|missed| !missed.goal.always)?;
+    let cast = named(state, &parsed.timeline.cast);
+    Some(wording::missed_goal(&missed.goal, missed.value, &cast, state.data.lang))
 }
 
 /// Harm that the level doesn't ask for, such as a holder whose write is rejected.

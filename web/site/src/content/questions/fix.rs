@@ -91,7 +91,8 @@ impl FixFile {
         let with = read_proof(folder, self.proof.clone())?;
         let without = read_proof(folder, self.without.as_ref().unwrap_or(&of_claim.file).clone())?;
 
-        let has_goals = !with.is_sql && !Document::parse(&with.text).parsed.goals().is_empty();
+        let has_goals =
+            !with.is_sql && !Document::parse(&with.text).parsed.timeline.goals.is_empty();
         let inherited = of_claim.property.clone().filter(|_| !has_goals);
         let property = self.property.clone().or(inherited);
         let mut faults = [&of_claim.faults[..], &self.faults].concat();

@@ -129,7 +129,7 @@ pub fn named_number(
 /// The values at which the outcome changes, each with what it then is.
 pub fn changes(model: &Model, context: &Context) -> String {
     let (words, flips) = (context.words(), &model.slider.flips);
-    if model.slider.handle().is_none() || model.story.has_goals() {
+    if model.slider.handle().is_none() {
         return String::new();
     }
     if flips.is_empty() {

@@ -25,7 +25,7 @@ use fencelab::{
     program::Document,
     sim::Event,
     time::Ms,
-    timeline::{Edit, is_newline},
+    timeline::{Code, Edit, is_newline},
     verdict::Property,
 };
 use fencelab_diagram::{
@@ -290,7 +290,7 @@ impl Model {
         self.text = text;
         // A slider or a field moves lines without sorting them, so times that go backward are then no sign of a typo.
         if self.is_of_figure || !self.moved_lines().is_empty() {
-            document.diagnostics.retain(|found| found.code() != "out-of-order");
+            document.diagnostics.retain(|found| found.code() != Code::OutOfOrder);
         }
         self.document = Rc::new(document);
         if self.is_current() {

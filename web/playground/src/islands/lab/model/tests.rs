@@ -503,7 +503,7 @@ fn the_track_of_a_text_with_a_goal_shows_where_that_is_missed() {
     for slider in [&model.slider, &of_figure] {
         let bands = slider.bands(&model.story, model.axis_end());
         let last = bands.last().expect("the track has bands");
-        assert_eq!((last.from, last.kind()), (Ms(12_001), "goal-missed"));
+        assert_eq!((last.from, last.outcome.as_text()), (Ms(12_001), "goal-missed"));
         assert_ne!(bands[0].impact(), last.impact());
     }
 }

@@ -5,7 +5,7 @@ use crate::{
     islands::lab::{action::Action, context::Context, model::Model},
     surface::{Input, ShapeListener},
 };
-use fencelab::{Headline, printable::Printable, timeline::ast::Goal, verdict::Verdict, wording};
+use fencelab::{printable::Printable, timeline::ast::Goal, verdict::Verdict, wording};
 use fencelab_diagram::{
     paint::{Target, shape::Shape},
     words::colon,
@@ -20,7 +20,7 @@ pub fn view(model: &Model, context: &Context) -> Shape {
         Shape::new("ul").with_all(some.map(|verdict| item(model, context, verdict)))
     };
     let kept = all.iter().filter(|verdict| verdict.holds()).count();
-    let goals = model.story.parsed.goals().iter().map(|it| goal(model, context, it));
+    let goals = model.story.parsed.timeline.goals.iter().map(|it| goal(model, context, it));
     let title =
         if model.document.is_program && model.example.is_none() { "fl-title" } else { "fl-hidden" };
     let passed = [words.passed, colon(context.lang), &kept.to_string()].concat();
@@ -40,13 +40,14 @@ fn signed(class: &'static str, said: Shape) -> Shape {
 
 fn goal(model: &Model, context: &Context, goal: &Goal) -> Shape {
     let (story, words) = (&model.story, context.words());
-    let missed = Headline::of_goal(&story.parsed, &story.run, goal);
+    let missed = story.run.missed_goals.iter().find(|missed| missed.goal == *goal);
     let (class, judged) = match missed {
         Some(_) => ("fl-verdict fl-broken", words.goal_missed),
         None if story.run.cut => ("fl-verdict fl-seen", words.goal_open),
         None => ("fl-verdict fl-kept", words.goal_met),
     };
-    let why = missed.map(|it| wording::headline(&it, story.cast(), context.lang));
+    let why =
+        missed.map(|missed| wording::missed_goal(goal, missed.value, story.cast(), context.lang));
     let text = Printable(goal.span.of(story.parsed.text())).to_string();
     let said = Shape::new("div")
         .with(Shape::new("strong").word("translate", "no").says(text))

@@ -6,8 +6,8 @@ use crate::editor::{
 };
 use fencelab::{
     ids::ClientId,
-    program::{self, Diagnostic, Document, is_program},
-    timeline::{self, Piece, PieceKind, Severity, ast::Span},
+    program::{self, Document, is_program},
+    timeline::{self, Diagnostic, Piece, PieceKind, Severity, ast::Span},
     verdict::Impact,
     wording::{self, Lang},
 };

@@ -5,7 +5,7 @@ use crate::{
     islands::lab::action::Action,
     ui::{list::each, spans::with_code, words::at_line},
 };
-use fencelab::{program::Diagnostic, timeline::Severity};
+use fencelab::timeline::{Diagnostic, Severity};
 use fencelab_diagram::words::colon;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ fn problem(props: &NotesProps, place: usize, diagnostic: &Diagnostic) -> Html {
         Severity::Warning => "fl-problem fl-warning",
     };
     html! {
-        <li key={place} {class} data-code={diagnostic.code()}>
+        <li key={place} {class} data-code={diagnostic.code().as_text()}>
             <strong>{ way(props, diagnostic) }{ colon(lang) }{ with_code(&diagnostic.message(lang)) }</strong>
             <span class="fl-help">{ with_code(&diagnostic.help(lang)) }</span>
             <span class="fl-fix">{ fix(props, diagnostic) }</span>

@@ -1,12 +1,7 @@
-//! Looks for a small change that makes a scenario safe: stores that refuse older tokens, and clients that raise the
-//! watermark before they read, so that nothing that was read changes any more.
+//! The two changes that make a fence: stores reject older tokens, and clients raise the watermark before they read.
 
-use super::{
-    answer::Answer,
-    options::{Explorer, Options},
-    subject::Subject,
-};
 use crate::{
+    explore::subject::Subject,
     ids::{ClientId, StoreId},
     store::Policy,
     timeline::{
@@ -16,54 +11,6 @@ use crate::{
         words::lex,
     },
 };
-use std::ops::ControlFlow;
-
-/// A change after which nothing can go wrong.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Fix {
-    /// The changed text.
-    pub text: String,
-    /// Who now raises the watermark before reading.
-    pub clients: Vec<ClientId>,
-    /// The stores that now accept `token >= seen`.
-    pub stores: Vec<StoreId>,
-}
-
-/// The smallest of these changes that is enough: stores check tokens, clients raise the watermark before they read, or
-/// both. `None` if something can still go wrong.
-pub fn fix(
-    parsed: &Parsed,
-    options: Options,
-    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-) -> Option<Fix> {
-    Explorer::new(options).fix(parsed, progress)
-}
-
-impl Explorer {
-    /// As [`fix`].
-    pub fn fix(
-        self,
-        parsed: &Parsed,
-        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-    ) -> Option<Fix> {
-        // Without tokens, a fence would only be safe because it rejects everything.
-        Subject::new(parsed).filter(|it| it.scenario.has_tokens())?;
-        let (checked, stores) = check(parsed);
-        let changes = [
-            (raise(parsed), Vec::new()),
-            ((checked.clone(), Vec::new()), stores.clone()),
-            (raise(&parse(&checked)), stores),
-        ];
-        changes.into_iter().find_map(|((text, clients), stores)| {
-            let changed = parse(&text);
-            let is_safe = text != parsed.text()
-                && self
-                    .report(&changed, progress)
-                    .is_some_and(|it| it.answer == Answer::Safe && it.harm.is_empty());
-            is_safe.then_some(Fix { text, clients, stores })
-        })
-    }
-}
 
 /// Lets the stores that check nothing, or refuse equal tokens, refuse older ones only.
 pub(super) fn check(parsed: &Parsed) -> (String, Vec<StoreId>) {

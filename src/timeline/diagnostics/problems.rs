@@ -1,14 +1,17 @@
-//! The general message and help for each problem, in both languages.
+//! The message and help for each problem, in both languages.
 
+use super::{habits::habit_message, mistakes::mistake_message};
 use crate::{
     lang::{Lang, pick, say},
     store::Policy,
     timeline::grammar::{NameKind, Problem, Quote},
 };
 
-/// What is wrong and how to fix it, if no more is known about the cause.
-pub(super) fn general_message(problem: &Problem, lang: Lang) -> [String; 2] {
+/// What is wrong and how to fix it.
+pub(super) fn problem_message(problem: &Problem, lang: Lang) -> [String; 2] {
     match problem {
+        Problem::Habit(habit) => habit_message(habit, lang),
+        Problem::Mistake(mistake, word) => mistake_message(*mistake, word, lang),
         Problem::UnknownStatement { word } => [
             say!(lang, zh: "一行不能以“{word}”开头", en: "a line can't start with `{word}`"),
             say!(lang,
@@ -34,9 +37,9 @@ pub(super) fn general_message(problem: &Problem, lang: Lang) -> [String; 2] {
             write_one_of(known, lang),
         ],
         Problem::MissingName { kind } => {
-            let what = kind_in_words(kind, lang);
-            let help = match kind.parse() {
-                Ok(NameKind::Subject) => say!(lang,
+            let what = kind_in_words(*kind, lang);
+            let help = match kind {
+                NameKind::Subject => say!(lang,
                         zh: "先写名字，再写动作或故障，例如A acquire、L failover",
                         en: "write a name, then what it does or what happens to it, for example A acquire or L failover"),
                 _ => say!(lang,
@@ -52,12 +55,20 @@ pub(super) fn general_message(problem: &Problem, lang: Lang) -> [String; 2] {
                     en: "start it with a letter, and avoid keywords such as lock or token and labels such as t3; in quotes, any name will do unless it's empty"),
         ],
         Problem::NameTaken { name, kind } => {
-            let what = kind_in_words(kind, lang);
+            let what = kind_in_words(*kind, lang);
             [
                 say!(lang, zh: "“{name}”已经是{what}的名字", en: "`{name}` is already the name of a {what}"),
                 say!(lang, zh: "换一个名字", en: "choose another name"),
             ]
         }
+        Problem::LookalikeName { name } => [
+            say!(lang,
+                zh: "这个名字和“{name}”只有大小写、全角半角或Unicode形式不同",
+                en: "this name and `{name}` differ only in case, width or Unicode form"),
+            say!(lang,
+                zh: "它们算两个名字。如果指的是同一个，写成一样的",
+                en: "they count as two names; if you mean one, spell both the same"),
+        ],
         Problem::DeclaredTwice { name } => [
             say!(lang, zh: "“{name}”声明了两次", en: "`{name}` is declared twice"),
             say!(lang, zh: "删掉其中一行，或者换一个名字", en: "remove one of the lines, or choose another name"),
@@ -290,12 +301,12 @@ pub(super) fn general_message(problem: &Problem, lang: Lang) -> [String; 2] {
             say!(lang, zh: "每种最多{most}个", en: "at most {most} of each kind"),
         ],
         Problem::MisspeltName { word, name, kind } => {
-            let what = kind_in_words(kind, lang);
-            let declaration = match kind.parse() {
-                Ok(NameKind::Row) => {
+            let what = kind_in_words(*kind, lang);
+            let declaration = match kind {
+                NameKind::Row => {
                     say!(lang, zh: "，或者在store那一行写rows {name}, {word}", en: ", or add `rows {name}, {word}` to the store's line")
                 }
-                Ok(NameKind::Client) => {
+                NameKind::Client => {
                     say!(lang, zh: "，或者各写一行client声明", en: ", or declare each in a `client` line")
                 }
                 _ => String::new(),
@@ -349,8 +360,8 @@ fn claims(lang: Lang) -> String {
 }
 
 /// The word for a kind of name.
-fn kind_in_words(kind: &str, lang: Lang) -> &'static str {
-    match kind.parse().unwrap_or(NameKind::Row) {
+fn kind_in_words(kind: NameKind, lang: Lang) -> &'static str {
+    match kind {
         NameKind::Client => pick!(lang, zh: "客户端", en: "client"),
         NameKind::Lock => pick!(lang, zh: "锁", en: "lock"),
         NameKind::Store => pick!(lang, zh: "存储", en: "store"),
