@@ -218,7 +218,7 @@ for (const [where, use] of lazyParts) {
 
 // A frame does this itself, before it replaces the storage. The script arrives long before a quiz's module.
 if (!isGuest && document.querySelector("fencelab-quiz")) {
-  void painted.then(() => import("./course/earlier-quiz")).then((part) => part.markAnswers(), console.error);
+  void painted.then(() => import("./course/one-question-quiz")).then((part) => part.markAnswers(), console.error);
 }
 
 // Last, so that nothing visible waits for it. A page in a frame doesn't store the site.

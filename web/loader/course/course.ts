@@ -1,7 +1,7 @@
 // How far the reader has come in the course, from what is stored. web/site/src/render/course.rs writes what a lesson asks for.
 
 import { all, answerKey, levelProgress } from "../page/kept";
-import { hasDoneEarlierQuiz } from "./earlier-quiz";
+import { hasDoneOneQuestionQuiz } from "./one-question-quiz";
 
 export interface Standing {
   element: HTMLElement;
@@ -28,10 +28,10 @@ export function standings(course: Element): Standing[] {
     // Each question's id, and then those of the questions that it has replaced.
     const items = wordsIn(element.dataset["items"]).map((ids) => ids.split("/"));
     const levels = wordsIn(element.dataset["levels"]);
-    // The one question of the earlier quiz stands for all of today's.
-    const isEarlier = hasDoneEarlierQuiz(id);
-    const questions = isEarlier ? 1 : items.length;
-    const unanswered = isEarlier ? [] : items.filter((ids) => !ids.some((item) => kept.has(answerKey(id, item))));
+    // A reader who answered the lesson's only question has done all of today's.
+    const isOneQuestion = hasDoneOneQuestionQuiz(id);
+    const questions = isOneQuestion ? 1 : items.length;
+    const unanswered = isOneQuestion ? [] : items.filter((ids) => !ids.some((item) => kept.has(answerKey(id, item))));
     const unsolved = levels.filter((level) => levelProgress(level) !== "solved");
     const left = [...unanswered.map(([item]) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
     const tasks = questions + levels.length;

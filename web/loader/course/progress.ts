@@ -3,7 +3,7 @@
 import { all, answerKey, due, keepAll, PREFIX, type Entry } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
 import { wordsIn } from "./course";
-import { missingMarks } from "./earlier-quiz";
+import { missingMarks } from "./one-question-quiz";
 import { type Change, merge, undoing } from "./merge";
 
 interface Words {

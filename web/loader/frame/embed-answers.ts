@@ -1,7 +1,7 @@
 // Keeps an embed's answers in the browser, apart from those that were given on the site or in other embeds. So a question
 // shows as answered only where the host was sent a score for it.
 
-import { earlierTasks } from "../course/earlier-quiz";
+import { oneQuestionTasks } from "../course/one-question-quiz";
 import { LEVEL, PREFIX, saysSolved } from "../page/kept";
 import type { Questions } from "./attempt";
 import { type EmbedV1, entriesV1 } from "./embed-answers-v1";
@@ -82,7 +82,7 @@ export class EmbedAnswers implements Entries {
   #unlistedQuestions(current: string[], spare: string[]): string[] {
     const isBegun = (id: string): boolean => this.#isBegun(id);
     if (![...current, ...spare].some(isBegun)) return current;
-    return earlierTasks(this.#lesson) ?? [...current, ...spare.filter(isBegun)];
+    return oneQuestionTasks(this.#lesson) ?? [...current, ...spare.filter(isBegun)];
   }
 
   // In an attempt of that age, "Try again" has deleted the answer, but left the first answer and an exercise's text.

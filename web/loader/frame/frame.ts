@@ -1,7 +1,7 @@
 // What a page does in a frame of another site: it follows the options in its address, and tells that site its height
 // and what happens in it.
 
-import { markAnswers } from "../course/earlier-quiz";
+import { markAnswers } from "../course/one-question-quiz";
 import type { Island } from "../islands/island";
 import { decode, type State } from "../link/codec";
 import type { Lang, Tools } from "../page/notes";

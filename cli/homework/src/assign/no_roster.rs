@@ -89,7 +89,7 @@ fn whose(
         Bundle::Single(item) if matches!(item.origin, Origin::Link) => Whose::Link(item),
         Bundle::Single(item) => Whose::Student(vec![item]),
         Bundle::List(mut responses) => {
-            add_former_checksums(&mut responses);
+            add_v1_checksums(&mut responses);
             let rows = responses.into_iter().map(|response| response.submission);
             Whose::Class(merge_by_key(rows.map(|row| (row_key(&row.student, &row.who), row))), ": ")
         }
@@ -103,17 +103,17 @@ fn whose(
     }
 }
 
-/// Earlier releases joined rows by their former identities, and a correction was for what they had joined.
-fn add_former_checksums(responses: &mut [Response]) {
+/// A stamp of version 1 covers the rows with the same `v1_identity`, and so does a correction beside it.
+fn add_v1_checksums(responses: &mut [Response]) {
     let mut groups: BTreeMap<_, Vec<&mut Submission>> = BTreeMap::new();
     for (place, response) in responses.iter_mut().enumerate() {
-        let key = row_key(&response.former_identity.student, &response.submission.who);
+        let key = row_key(&response.v1_identity.student, &response.submission.who);
         groups.entry(key.ok_or(place)).or_default().push(&mut response.submission);
     }
     for mut rows in groups.into_values() {
         let items = rows.iter().flat_map(|row| &row.items);
         let checksums = [item::checksum(items.clone()), item::checksum_with_copies(items)];
-        rows[0].former_checksums.extend(checksums);
+        rows[0].v1_checksums.extend(checksums);
     }
 }
 

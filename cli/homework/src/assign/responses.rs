@@ -28,7 +28,7 @@ pub struct Response {
     pub place: String,
     pub identity: Identity,
     /// What releases up to 6db2e749 made of all its cells. It only serves to keep corrections.
-    pub former_identity: Identity,
+    pub v1_identity: Identity,
 }
 
 /// Whose a record says that it is.
@@ -84,21 +84,21 @@ pub fn read(table: Table, detector: &dyn AnswerDetector, lang: Lang) -> Vec<Resp
         }
     }
     let todays = identities(&headings, &own_records, &own_whos);
-    let former = identities(&headings, &records, &whos);
+    let v1_identities = identities(&headings, &records, &whos);
 
     let mut all = Vec::new();
     let rows = records.iter().zip(whos).zip(items);
-    for (((record, who), items), (identity, former_identity)) in
-        rows.zip(todays.into_iter().zip(former))
+    for (((record, who), items), (identity, v1_identity)) in
+        rows.zip(todays.into_iter().zip(v1_identities))
     {
         let who = if who.is_empty() { line_name(record, lang) } else { who };
-        let place = if identity.labels == former_identity.labels {
+        let place = if identity.labels == v1_identity.labels {
             who.clone()
         } else {
             joined([line_name(record, lang)].iter().chain(&identity.labels))
         };
         let submission = Submission::new(who, identity.student.clone(), items);
-        all.push(Response { submission, place, identity, former_identity });
+        all.push(Response { submission, place, identity, v1_identity });
     }
     all
 }

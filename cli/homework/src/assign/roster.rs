@@ -6,13 +6,13 @@ mod blocks;
 mod class_list;
 mod clock;
 mod directory;
-mod former;
-mod former_clock;
 mod header;
 mod manifest;
 mod ownership;
 mod remarks;
 mod spelling;
+mod stamp_v1;
+mod stamp_v1_clock;
 mod timestamp;
 
 use super::{
@@ -84,7 +84,7 @@ impl Roster {
         lang: Lang,
     ) -> Result<(Vec<Submission>, SetAside), String> {
         let all = ownership::collect(downloads, &self.directory, detector, lang)?;
-        let mut former_checksums = former::checksums(&self.members, &all);
+        let mut v1_checksums = stamp_v1::checksums(&self.members, &all);
 
         let mut by_member: Vec<Vec<Delivery>> = self.members.iter().map(|_| Vec::new()).collect();
         let mut refusals = BTreeMap::new();
@@ -119,12 +119,12 @@ impl Roster {
             }
             let refusal = if deliveries.is_empty() { refusals.remove(&place) } else { None };
             let replaced = replaced.into_iter().map(|attempt| submission(member, attempt, None));
-            let had_same_owner = deliveries.iter().all(former::had_same_owner);
+            let had_same_owner = deliveries.iter().all(stamp_v1::had_same_owner);
             let mut submission = submission(member, deliveries, refusal);
             submission.had_same_owner = had_same_owner;
             submission.replaced =
                 replaced.filter(|attempt| item::has_work(&attempt.items)).collect();
-            submission.former_checksums = std::mem::take(&mut former_checksums[place]);
+            submission.v1_checksums = std::mem::take(&mut v1_checksums[place]);
             if submission.student.source == IdSource::Absent {
                 submission.refusal.clone_from(&why_absent);
             }

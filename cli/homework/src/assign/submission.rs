@@ -12,9 +12,9 @@ pub struct Submission {
     pub replaced: Vec<Self>,
     /// Why none of it is graded, if so.
     pub refusal: Option<String>,
-    /// The checksums that an earlier release may have given this student for the same download.
-    pub former_checksums: BTreeSet<u32>,
-    /// Whether those releases gave this student all the work that counts today, and only ordered it differently.
+    /// The checksums that a stamp of version 1 may have for this student, given the same download.
+    pub v1_checksums: BTreeSet<u32>,
+    /// Whether the rules of those stamps gave this student all the work that counts today, and only ordered it differently.
     pub had_same_owner: bool,
 }
 
@@ -26,7 +26,7 @@ impl Submission {
             items,
             replaced: Vec::new(),
             refusal: None,
-            former_checksums: BTreeSet::new(),
+            v1_checksums: BTreeSet::new(),
             had_same_owner: false,
         }
     }
@@ -50,7 +50,7 @@ pub fn merge_by_key<Key: Ord>(
         };
         if let Some(first) = all.get_mut(place) {
             first.items.extend(new.items);
-            first.former_checksums.extend(new.former_checksums);
+            first.v1_checksums.extend(new.v1_checksums);
             first.refusal = first.refusal.take().or(new.refusal);
         } else {
             all.push(new);

@@ -308,7 +308,7 @@ fn is_reassigned(
     // row is new work, unless it's above a graded one, or the old row gave it as the reason for having no score.
     let was_there = !places::has_work_below(submission, old_download.last_graded_row)
         || has_no_work(old) && submission.attempts().any(|attempt| old.why.contains(&attempt.who));
-    submission.former_checksums.contains(&old_checksum) && (submission.had_same_owner || was_there)
+    submission.v1_checksums.contains(&old_checksum) && (submission.had_same_owner || was_there)
 }
 
 fn has_no_work(row: &GradeRow) -> bool {

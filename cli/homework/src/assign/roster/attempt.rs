@@ -137,9 +137,9 @@ impl Attempt {
         later.map(|(heading, _)| heading.as_str()).collect()
     }
 
-    /// The same by the [former](super::former) rules.
+    /// Whether this attempt is the later one by the rules of [`stamp_v1`](super::stamp_v1).
     pub fn was_after(&self, other: &Self) -> bool {
-        self.has_later_time_or_number(other, Timestamp::into_former)
+        self.has_later_time_or_number(other, Timestamp::into_v1)
     }
 
     fn has_later_time_or_number(&self, other: &Self, read: fn(Timestamp) -> Timestamp) -> bool {

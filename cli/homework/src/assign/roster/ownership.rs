@@ -44,11 +44,11 @@ pub struct Delivery {
     pub items: Vec<Item>,
     pub signature: Signature,
     /// `None` for a file, which is still read in the same way.
-    pub former: Option<FormerReading>,
+    pub v1_reading: Option<V1Reading>,
 }
 
 /// What release 6db2e749 made of a delivery. It only serves to keep corrections.
-pub struct FormerReading {
+pub struct V1Reading {
     pub owner: Owner,
     pub signature: Signature,
     pub attempt: Attempt,
@@ -113,7 +113,7 @@ pub fn collect(
                     attempt,
                     items: vec![item],
                     signature: Signature::Fits,
-                    former: None,
+                    v1_reading: None,
                 });
             }
             Bundle::List(responses) => {
@@ -172,7 +172,7 @@ fn is_one_students(uploads: &[Upload], owner: &Owner, directory: &Directory) -> 
 }
 
 fn of_response(
-    Response { submission, place, identity, former_identity }: Response,
+    Response { submission, place, identity, v1_identity }: Response,
     directory: &Directory,
 ) -> Delivery {
     let mut cells = Vec::new();
@@ -180,7 +180,7 @@ fn of_response(
     let mut is_unfinished = false;
     for item in submission.items.iter().filter(|item| item.has_role(CellRole::Other)) {
         let cell = item.content.as_text().unwrap_or_default();
-        if former_identity.labels.iter().any(|label| label == cell) {
+        if v1_identity.labels.iter().any(|label| label == cell) {
             continue;
         }
         cells.push(cell);
@@ -191,8 +191,8 @@ fn of_response(
     }
     let attempt = Attempt { time: Timestamp::of_cells(&cells), column_times, ..Attempt::default() };
 
-    let (owner, signature) = identify(&former_identity, directory);
-    let former = Some(FormerReading { owner, signature, attempt: attempt.clone() });
+    let (owner, signature) = identify(&v1_identity, directory);
+    let v1_reading = Some(V1Reading { owner, signature, attempt: attempt.clone() });
     let (owner, signature) = identify(&identity, directory);
     Delivery {
         owner,
@@ -201,7 +201,7 @@ fn of_response(
         who: submission.who,
         attempt: Attempt { is_unfinished, ..attempt },
         items: submission.items,
-        former,
+        v1_reading,
     }
 }
 
@@ -295,7 +295,7 @@ fn of_upload(upload: Upload, Claim { owner, depth, time }: Claim) -> Delivery {
         attempt,
         items: vec![item],
         signature: Signature::Fits,
-        former: None,
+        v1_reading: None,
     }
 }
 

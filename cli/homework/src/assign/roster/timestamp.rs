@@ -2,8 +2,8 @@
 
 use super::{
     clock::{Clock, FILLERS, Zone},
-    former_clock,
     spelling::atoms,
+    stamp_v1_clock,
 };
 use crate::words::{is_date, is_number};
 use unicode_normalization::UnicodeNormalization;
@@ -39,7 +39,7 @@ pub struct Timestamp {
     clock: Clock,
     /// Whether it has a part that we don't understand.
     is_unclear: bool,
-    former_seconds: Option<i64>,
+    v1_seconds: Option<i64>,
 }
 
 impl Timestamp {
@@ -48,13 +48,13 @@ impl Timestamp {
             readings,
             clock: Clock::read(after_date),
             is_unclear: false,
-            former_seconds: former_clock::seconds(after_date),
+            v1_seconds: stamp_v1_clock::seconds(after_date),
         }
     }
 
-    /// The same time as the [`former_clock`] reads it.
-    pub fn into_former(self) -> Self {
-        let clock = Clock { seconds: self.former_seconds, ..Clock::default() };
+    /// The same time as the [`stamp_v1_clock`] reads it.
+    pub fn into_v1(self) -> Self {
+        let clock = Clock { seconds: self.v1_seconds, ..Clock::default() };
         Self { clock, is_unclear: false, ..self }
     }
 

@@ -1,4 +1,4 @@
-//! How release 334499e7 read a time of day, with its mistakes. It only serves to keep corrections (`former.rs`).
+//! Reads a time of day as release 334499e7 did, with its mistakes, for the checksums in `stamp_v1.rs`.
 
 use super::spelling::atoms;
 use crate::words::is_number;

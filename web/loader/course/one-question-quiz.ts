@@ -4,7 +4,7 @@
 import { answerKey, type Entry, keepAll, PREFIX, stored } from "../page/kept";
 
 // The questions and levels of this project's lessons in that release. This never changes.
-const EARLIER_TASKS = new Map([
+const TASKS = new Map([
   ["01-two-executors", ["leader-steps-down", "level-invoices"]],
   ["02-timeline", ["asked-first"]],
   ["03-token", ["upside-down", "level-price"]],
@@ -20,8 +20,7 @@ type Lookup = (key: string) => string | undefined;
 // Two keys, so that importing a progress file never replaces one mark with the other.
 const markKey = (lesson: string, when: "earlier" | "later"): string => `${PREFIX}answered:${when}:${lesson}`;
 
-const questionOf = (lesson: string): string | undefined =>
-  EARLIER_TASKS.get(lesson)?.find((id) => !id.startsWith("level-"));
+const questionOf = (lesson: string): string | undefined => TASKS.get(lesson)?.find((id) => !id.startsWith("level-"));
 
 function wasAnsweredEarlier(lesson: string, lookUp: Lookup): boolean {
   const has = (key: string): boolean => lookUp(key) !== undefined;
@@ -30,16 +29,16 @@ function wasAnsweredEarlier(lesson: string, lookUp: Lookup): boolean {
 }
 
 // Nothing in the frame of a single question, or on the site of an author, whose lesson may have the name of one of ours.
-export function earlierTasks(lesson: string): string[] | undefined {
-  return document.querySelector("[data-course][data-ours]") ? EARLIER_TASKS.get(lesson) : undefined;
+export function oneQuestionTasks(lesson: string): string[] | undefined {
+  return document.querySelector("[data-course][data-ours]") ? TASKS.get(lesson) : undefined;
 }
 
-export const hasDoneEarlierQuiz = (lesson: string): boolean =>
-  earlierTasks(lesson) !== undefined && wasAnsweredEarlier(lesson, stored);
+export const hasDoneOneQuestionQuiz = (lesson: string): boolean =>
+  oneQuestionTasks(lesson) !== undefined && wasAnsweredEarlier(lesson, stored);
 
 // The marks that this browser's storage, or a progress file, has earned and still lacks.
 export function missingMarks(lookUp: Lookup): Entry[] {
-  const done = [...EARLIER_TASKS.keys()].filter((lesson) => wasAnsweredEarlier(lesson, lookUp));
+  const done = [...TASKS.keys()].filter((lesson) => wasAnsweredEarlier(lesson, lookUp));
   const keys = done.map((lesson) => markKey(lesson, "earlier"));
   return keys.filter((key) => lookUp(key) === undefined).map((key) => [key, ""]);
 }

@@ -1,5 +1,6 @@
-//! Works out which work earlier releases counted for a student, so that a correction in their tables
-//! survives our own fixes. A new submission changes these checksums too, unless those releases would have missed it.
+//! Works out the checksums in stamps of version 1, which releases 334499e7 and 6db2e749 wrote into grade tables.
+//! They counted other work for some students than we do today, and a correction has to survive that.
+//! A new submission changes these checksums too, unless those releases would have missed it.
 //!
 //! These are those releases' rules, with their mistakes. They never decide a grade, so don't improve them.
 
@@ -20,7 +21,7 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
     let mut disputed = vec![Vec::new(); members.len()];
     let mut by_printed_row: BTreeMap<usize, Vec<&Delivery>> = BTreeMap::new();
     for delivery in deliveries {
-        match former_owner(delivery) {
+        match v1_owner(delivery) {
             Owner::One(member) => {
                 own[*member].push(delivery);
                 if let Some(row) = members[*member].printed_row {
@@ -36,7 +37,7 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
         }
     }
 
-    let has_rows = deliveries.iter().any(|delivery| delivery.former.is_some());
+    let has_rows = deliveries.iter().any(|delivery| delivery.v1_reading.is_some());
     let mut all = Vec::new();
     for ((member, own), disputed) in members.iter().zip(own).zip(disputed) {
         let mut checksums = of_attempts(&own);
@@ -57,30 +58,29 @@ pub fn checksums(members: &[Member], deliveries: &[Delivery]) -> Vec<BTreeSet<u3
 }
 
 pub fn had_same_owner(delivery: &Delivery) -> bool {
-    *former_owner(delivery) == delivery.owner
-        && former_signature(delivery) != Signature::LikeClassmate
+    *v1_owner(delivery) == delivery.owner && v1_signature(delivery) != Signature::LikeClassmate
 }
 
-fn former_owner(delivery: &Delivery) -> &Owner {
-    delivery.former.as_ref().map_or(&delivery.owner, |former| &former.owner)
+fn v1_owner(delivery: &Delivery) -> &Owner {
+    delivery.v1_reading.as_ref().map_or(&delivery.owner, |v1_reading| &v1_reading.owner)
 }
 
-fn former_attempt(delivery: &Delivery) -> &Attempt {
-    delivery.former.as_ref().map_or(&delivery.attempt, |former| &former.attempt)
+fn v1_attempt(delivery: &Delivery) -> &Attempt {
+    delivery.v1_reading.as_ref().map_or(&delivery.attempt, |v1_reading| &v1_reading.attempt)
 }
 
-fn former_signature(delivery: &Delivery) -> Signature {
-    delivery.former.as_ref().map_or(delivery.signature, |former| former.signature)
+fn v1_signature(delivery: &Delivery) -> Signature {
+    delivery.v1_reading.as_ref().map_or(delivery.signature, |v1_reading| v1_reading.signature)
 }
 
 /// The checksum of the latest attempt, if the list was CSV, and if it was a workbook.
 fn of_release_6db2e749(all: &[&Delivery]) -> [u32; 2] {
     let mut all = all.to_vec();
-    if all.iter().any(|own| former_signature(own) == Signature::Fits && own.has_content()) {
-        all.retain(|own| former_signature(own) != Signature::LikeClassmate);
+    if all.iter().any(|own| v1_signature(own) == Signature::Fits && own.has_content()) {
+        all.retain(|own| v1_signature(own) != Signature::LikeClassmate);
     }
 
-    let in_csv: Vec<Attempt> = all.iter().map(|own| former_attempt(own).clone()).collect();
+    let in_csv: Vec<Attempt> = all.iter().map(|own| v1_attempt(own).clone()).collect();
     let mut in_workbook = in_csv.clone();
     for attempt in &mut in_workbook {
         for time in attempt.column_times.values_mut().chain(&mut attempt.time) {
@@ -97,9 +97,7 @@ fn of_release_6db2e749(all: &[&Delivery]) -> [u32; 2] {
 /// The latest attempt counted, or all of them where release 334499e7 couldn't read their dates.
 fn of_attempts(all: &[&Delivery]) -> BTreeSet<u32> {
     let mut latest = all.to_vec();
-    latest.retain(|own| {
-        !all.iter().any(|other| former_attempt(other).was_after(former_attempt(own)))
-    });
+    latest.retain(|own| !all.iter().any(|other| v1_attempt(other).was_after(v1_attempt(own))));
 
     let groups = [all, &latest].into_iter().filter(|group| !group.is_empty());
     groups
