@@ -5,16 +5,21 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
+import { read } from "../../web/npm/tests/support.mjs";
 
 // Commands write files, so they run in a copy.
 const cwd = mkdtempSync(join(tmpdir(), "fencelab-documented-"));
 cpSync(new URL(".", import.meta.url), cwd, { recursive: true });
 after(() => rmSync(cwd, { recursive: true }));
 
-function fencelab(line, status) {
-  const result = spawnSync(process.env.FENCELAB_CLI, line.split(" "), { cwd, encoding: "utf8" });
+function fencelab(line, status, input = "") {
+  const result = spawnSync(process.env.FENCELAB_CLI, line.split(" "), { cwd, input, encoding: "utf8" });
   assert.equal(result.status, status, `fencelab ${line}\n${result.stdout}${result.stderr}`);
   return result.stdout;
+}
+
+function assertHas(object, fields) {
+  for (const field of fields.split(" ")) assert.ok(field in object, field);
 }
 
 const STATUSES = {
@@ -55,9 +60,38 @@ test("the JSON has the fields that the manual names", () => {
   const explored = JSON.parse(fencelab("explore timelines/stock.tl --json", 1));
   assert.deepEqual([explored.answer, explored.needsLongPause], ["broken", true]);
   assert.match(explored.broken[0].text, /A pause/);
-  for (const field of ["worst", "harm", "possible"]) assert.ok(field in explored, field);
+  assertHas(explored, "version worst near harm possible");
+});
 
-  assert.equal(JSON.parse(fencelab("explore sql/price.sql --json", 1)).answer, "broken");
+test("the JSON of a SQL script has the fields that the reference names", () => {
+  const broken = JSON.parse(fencelab("explore sql/price.sql --json", 1));
+  assert.equal(broken.answer, "broken");
+  assertHas(broken, "version verdict says states rules needsLongPause longPauseMs guards doubt limit deadlock races");
+  assertHas(broken.points[0], "says topic");
+
+  const { example } = broken;
+  assertHas(example, "tables requests violates result right rightOrder titles note furtherData");
+  for (const event of example.events) assertHas(event, "worker kind says");
+  const change = example.events.find((event) => event.tables);
+  assertHas(change, "line lastLine");
+  assertHas(change.tables[0], "columns rows differs");
+
+  const safe = JSON.parse(fencelab("explore sql/price-fenced.sql --json", 0));
+  assert.equal(safe.answer, "safe");
+  assertHas(safe.stopsAt, "zeroRows violation");
+
+  const stopped = JSON.parse(fencelab("explore sql/price-fenced.sql --json --states 1", 3));
+  assert.equal(stopped.answer, "stopped");
+  assertHas(stopped.limit, "code line");
+});
+
+test("the JSON says why a SQL script isn't proved, or can't be read", () => {
+  const unproved = JSON.parse(fencelab("explore - --json", 4, read("tests/stored/sql/346db866/unused-result.sql")));
+  assert.equal(unproved.answer, "nothing-to-break");
+  assertHas(unproved.doubt, "code line");
+
+  const { diagnostics } = JSON.parse(fencelab("explore - --json", 2, read("tests/stored/sql/64b823dc/dialect.sql")));
+  assertHas(diagnostics[0], "code line message help dialect inExercise");
 });
 
 test("draw writes a picture", () => {

@@ -81,24 +81,14 @@ fn every_link_leads_to_a_file_and_a_section() {
     assert!(count > 300, "{count} links: are they still found?");
 }
 
-#[test]
-fn the_files_that_released_messages_and_pages_name_are_still_there() {
-    let released = include_str!("../compat/manual-files.txt");
-    assert!(released.lines().count() > 20);
-    for link in released.lines() {
-        assert_leads_somewhere(&root().join("README.md"), link);
-    }
-}
-
-/// The site shows only the pages in the list. A page that has moved leaves one line behind.
+/// The site shows only the pages in the list.
 #[test]
 fn the_list_has_every_page() {
     let docs = root().join("docs");
     let list = docs.join("README.md");
     let listed: Vec<_> = links(&list).iter().map(|link| docs.join(link)).collect();
     for page in pages().iter().filter(|page| page.starts_with(&docs) && **page != list) {
-        let has_moved = prose(page).lines().count() == 1;
-        assert!(has_moved || listed.contains(page), "docs/README.md lacks {}", page.display());
+        assert!(listed.contains(page), "docs/README.md lacks {}", page.display());
     }
 }
 

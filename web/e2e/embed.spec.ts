@@ -79,6 +79,26 @@ test("a question tells the page of answers and of the score", { tag: "@journey" 
   await expect.poll(() => page.evaluate(() => heard[6]?.detail)).toStrictEqual({ ...told, correct: false, confidence: "" });
 });
 
+test("a prediction tells the page of its answer, and of no score", async ({ page, course, baseURL }) => {
+  const frame = await course.open(host(baseURL, figure.replace("seed", "predict-close")));
+  await expect(frame.locator("fencelab-quiz")).toHaveAttribute("data-awake");
+  await frame.locator('input[value="0"]').check();
+  await frame.locator("button[type=submit]").click();
+  await expect(frame.locator("[data-right=false]")).toBeVisible();
+  const detail = { lesson: "02-timeline", question: "close", kind: "predict", correct: false, confidence: "", option: "0" };
+  await expect.poll(() => page.evaluate(() => heard)).toEqual([{ type: "answer", detail }]);
+});
+
+test("the element hands its options to its frame", async ({ course, baseURL }) => {
+  const frame = await course.open(host(baseURL, figure.replace("lang", 'theme="dark" verdict="hidden" lang')));
+  await expect(frame.locator("fencelab-timeline")).toHaveAttribute("data-awake");
+  await expect(frame.locator("html")).toHaveCSS("color-scheme", "dark");
+  await expect(frame.locator("[data-outcome]")).toBeHidden();
+
+  const linked = await course.open(host(baseURL, `<fencelab-figure link="${frozen[0]?.link}" workbench></fencelab-figure>`));
+  await expect(linked.locator("textarea")).toHaveValue(/A pause 30s/);
+});
+
 test("an exercise tells the page of changes, and shows its text if asked to", async ({ page, course, baseURL }) => {
   const exercise = '<fencelab-figure lesson="01-two-executors" name="during-the-report" lang="en" workbench></fencelab-figure>';
   const frame = await course.open(host(baseURL, exercise));

@@ -3,7 +3,7 @@ import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { LANGS, type Lang } from "./lesson";
 import { sampleIn } from "./sample";
-import published from "../../tests/compat/64b823dc/figures.json" with { type: "json" };
+import published from "../../tests/stored/figures/64b823dc.json" with { type: "json" };
 
 // Questions that take the outcome for granted: they ask for its reason, or for what would have prevented it.
 const TELLING: Record<Lang, RegExp> = {

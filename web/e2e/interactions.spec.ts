@@ -131,7 +131,7 @@ test("an option without a belief is reported by its text, on one line that fits"
 });
 
 test("a retry of an answer from an earlier release isn't taken for a first answer", async ({ page, lms }) => {
-  const released = readFileSync(new URL("../../tests/compat/64b823dc/scorm.json", import.meta.url), "utf8");
+  const released = readFileSync(new URL("../../tests/stored/scorm/64b823dc.json", import.meta.url), "utf8");
   lms.records["ada"] = JSON.parse(released)["02-timeline"];
   lms.files = await download(page, "/en/scorm/02-timeline.zip");
   const frame = await lms.launch(page);

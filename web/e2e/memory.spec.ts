@@ -1,7 +1,7 @@
 // What the browser remembers across pages and releases. The rules for cards are tested in web/site/src/tests/memory.
 import { fileURLToPath } from "node:url";
 import { expect, type Locator, type Page } from "@playwright/test";
-import embedStorage from "../../tests/compat/6db2e749/embed-storage.json" with { type: "json" };
+import embedStorage from "../../tests/stored/frames/6db2e749.json" with { type: "json" };
 import { test } from "./course";
 import { question } from "./lesson";
 import { openLevel, press } from "./level";
@@ -64,7 +64,7 @@ test("a lesson's earlier question doesn't finish it today, but an earlier progre
   await expectFinished(page, 0);
 
   await page.goto("/en/review/");
-  const file = new URL("../../tests/compat/6db2e749/progress.json", import.meta.url);
+  const file = new URL("../../tests/stored/progress/6db2e749.json", import.meta.url);
   await page.locator("[data-progress] input").setInputFiles(fileURLToPath(file));
   await page.getByRole("button", { name: "Keep mine" }).click();
   await expectFinished(page, 8);

@@ -6,16 +6,18 @@ import { defineConfig } from "@playwright/test";
 // replaces Playwright's own, so the other two repeat that.
 const FEATURES = "--enable-features=RenderDocument:level/crashed-frame,CDPScreenshotNewSurface,SkipListAccountsWithoutGaiaCookies";
 
-const COMPAT = ["compat.spec.ts", "**/e2e/compat/*.spec.ts"];
+const STORED = "**/e2e/stored/*.spec.ts";
+const DOCUMENTED = "documented.spec.ts";
 
 export default defineConfig({
   testDir: ".",
   projects: [
-    { name: "pages", testIgnore: [...COMPAT, "engines/**", "serve/**"] },
+    { name: "pages", testIgnore: [STORED, DOCUMENTED, "engines/**", "serve/**"] },
     // These two run on `cargo xtask serve`, whose unoptimised programs are several times slower.
     { name: "serve", testMatch: "serve/serve.spec.ts", expect: { timeout: 60_000 } },
     { name: "journeys", grep: /@journey/, timeout: 120_000, expect: { timeout: 60_000 } },
-    { name: "compat", testMatch: COMPAT },
+    { name: "stored", testMatch: STORED },
+    { name: "documented", testMatch: DOCUMENTED },
     // Playwright only runs these: they start Debian's Firefox and WebKit themselves.
     { name: "engines", testMatch: "engines/*.spec.ts", timeout: 240_000 },
   ],

@@ -1,8 +1,8 @@
 // Answering again takes nothing away. The rules are tested in crates/lesson/src/record/ and web/loader/tests/merge.test.ts.
 import { expect, type Locator, type Page } from "@playwright/test";
-import released from "../../tests/compat/346db866/self-tests/site.json" with { type: "json" };
-import { choose } from "./compat/attempts";
-import { replaceStored, stored } from "./compat/released";
+import released from "../../tests/stored/local-storage/346db866-self-test.json" with { type: "json" };
+import { choose } from "./stored/attempts";
+import { replaceStored, stored } from "./stored/samples";
 import { test } from "./fixtures";
 import { question } from "./lesson";
 import { press } from "./level";

@@ -1,6 +1,6 @@
 // The self-test on a phone, from the front page to the review. Its rules for cards are tested in web/site/src/tests/memory.
 import { expect, mergeTests, type Page } from "@playwright/test";
-import released from "../../tests/compat/346db866/self-tests/site.json" with { type: "json" };
+import released from "../../tests/stored/local-storage/346db866-self-test.json" with { type: "json" };
 import { test as withCourse } from "./course";
 import { LANGS, resize } from "./lesson";
 import { test as withLms } from "./lms";

@@ -1,17 +1,14 @@
 // A started attempt shows the questions that it began with, and is scored by them, however its lesson has changed.
+import { readFileSync } from "node:fs";
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
-import of346db866 from "../../tests/compat/346db866/questions.json" with { type: "json" };
-import of6db2e749 from "../../tests/compat/6db2e749/questions.json" with { type: "json" };
-import of64b823dc from "../../tests/compat/64b823dc/questions.json" with { type: "json" };
-import of334499e7 from "../../tests/compat/334499e7/questions.json" with { type: "json" };
-import aae5069 from "../../tests/compat/aae5069/questions.json" with { type: "json" };
-import b0b87db from "../../tests/compat/b0b87db/questions.json" with { type: "json" };
-import c7b2835c from "../../tests/compat/c7b2835c/questions.json" with { type: "json" };
+import aae5069 from "../../tests/stored/questions/aae5069.json" with { type: "json" };
+import b0b87db from "../../tests/stored/questions/b0b87db.json" with { type: "json" };
 import { pack } from "../loader/link/codec";
 import { test as inCourse } from "./course";
 import { turnTo } from "./lesson";
 import { test as inLms, type TestLms, type Values } from "./lms";
 import { answer, download, type Files, questionIn } from "./scorm-package";
+import { samplePath, samplesIn } from "./stored/samples";
 
 const test = mergeTests(inCourse, inLms);
 const SCORE = "cmi.core.score.raw";
@@ -64,33 +61,28 @@ for (const [release, lessons] of Object.entries({ b0b87db, aae5069 })) {
 }
 
 interface LessonVersion {
-  // The first release that had it.
-  release: string;
+  // One of the samples that have it.
+  sample: string;
   lesson: string;
   ids: string[];
 }
 
 // A release leaves many lessons as they were, and their attempts are then the same bytes.
-function lessonVersions(releases: Record<string, Record<string, string[]>>): LessonVersion[] {
+function lessonVersions(): LessonVersion[] {
   const versions = new Map<string, LessonVersion>();
-  for (const [release, lessons] of Object.entries(releases)) {
+  for (const sample of samplesIn("questions")) {
+    const lessons: Record<string, string[]> = JSON.parse(readFileSync(samplePath(sample), "utf8"));
     for (const [lesson, ids] of Object.entries(lessons)) {
       const key = JSON.stringify([lesson, ids]);
-      if (!versions.has(key)) versions.set(key, { release, lesson, ids });
+      if (!versions.has(key)) versions.set(key, { sample, lesson, ids });
     }
   }
   return [...versions.values()];
 }
 
 // Some of these lessons have only one question.
-for (const { release, lesson, ids } of lessonVersions({
-  c7b2835c,
-  "64b823dc": of64b823dc,
-  "334499e7": of334499e7,
-  "6db2e749": of6db2e749,
-  "346db866": of346db866,
-})) {
-  test(`${release}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({
+for (const { sample, lesson, ids } of lessonVersions()) {
+  test(`${sample}, ${lesson}: an attempt with one answer opens with its questions, and keeps its grade`, async ({
     page,
     lms,
   }) => {

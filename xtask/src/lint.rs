@@ -98,8 +98,7 @@ pub fn format_scripts() -> Outcome {
 }
 
 fn biome_format() -> Command {
-    // biome.jsonc leaves the compat tests out, and Biome would call that an error.
-    with(npm_program(Tools::Tests, "biome"), &["format", "--no-errors-on-unmatched"])
+    with(npm_program(Tools::Tests, "biome"), &["format"])
 }
 
 impl Linter {

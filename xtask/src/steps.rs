@@ -58,7 +58,7 @@ const MEASURE: &str = "measure";
 /// The step for somebody who works on the npm package.
 const PACKAGE: &str = "package";
 
-static STEPS: [Step; 19] = [
+static STEPS: [Step; 20] = [
     step("fmt", ALL, "the Rust code is formatted", rust::fmt),
     step("lint", ALL, "newer scripts are formatted, and have no warnings", lint::check),
     step("notices", ALL, "the licences that we hand out are current", notices::check),
@@ -73,8 +73,9 @@ static STEPS: [Step; 19] = [
     step(SITE, ALL, "the optimised site is built", web::build_site),
     step("browser", ALL, "every page in a headless browser", web::pages),
     step(TYPES, ALL, "TypeScript agrees", web::types),
-    // `compat` uses the command as `browser` has built it. `node` builds it without the bundle.
-    step("compat", ALL, "programs and data of releases still work", web::compat),
+    // These two use the command as `browser` has built it. `node` builds it without the bundle.
+    step("stored", ALL, "what users stored with a release still opens", web::stored),
+    step("documented", ALL, "the released docs' examples still work", web::documented),
     step("node", ALL, "the optimised npm package and the links in Node", web::node),
     step("engines", ALL, "the main journeys in Firefox and WebKit", web::engines),
     step(MEASURE, ALL, "sizes keep within the budgets", web::sizes),
@@ -249,17 +250,17 @@ mod tests {
         assert_eq!(
             names(Tier::All),
             "fmt lint notices clippy command doc native real lessons wasm journeys site browser \
-             types compat node engines measure"
+             types stored documented node engines measure"
         );
     }
 
     #[test]
     fn the_last_line_names_what_was_left_out() {
         assert!(last_quick_line().starts_with("3 passed, 0 failed. `cargo xtask test --all` adds"));
-        assert_eq!(last_line(None), "18 passed, 0 failed");
+        assert_eq!(last_line(None), "19 passed, 0 failed");
         assert_eq!(
             last_line(Some("skipped 2 of 3 tests (redis)")),
-            "17 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
+            "18 passed, 0 failed, 1 incomplete: `real` skipped 2 of 3 tests (redis)"
         );
     }
 }

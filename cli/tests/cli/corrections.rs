@@ -112,16 +112,24 @@ fn a_sheet_without_a_lost_correction_is_not_ready_to_upload() {
     assert!(!said.contains("Upload this file") && said.contains("Don't upload it yet"), "{said}");
 }
 
+/// The paths of the corrected tables in a folder of `tests/stored/grade-tables/`.
+fn stored_tables(kind: &str) -> Vec<String> {
+    let entries = fs::read_dir(format!("{TESTS}/stored/grade-tables/{kind}")).expect("it's there");
+    let paths: Vec<_> = entries.flatten().map(|entry| entry.path().display().to_string()).collect();
+    assert!(!paths.is_empty(), "{kind} has no table");
+    paths
+}
+
 /// Jo, Kim and Mo have no correction. Cy's, Di's, Ida's and Lu's rows look as if we had written them.
 #[test]
-fn tables_of_earlier_releases_keep_every_correction() {
-    let frozen = format!("{TESTS}/compat/64b823dc/corrected");
+fn unstamped_tables_keep_every_correction() {
+    let class = format!("{TESTS}/stored/homework/64b823dc/class");
     let wanted = "Ana=1 Bo=0 Cy=1 Di=0 Ed=0 Fay=0.5 Gus=0.8 Hal=1 Ida=1 Jo=1 Kim=0 Lu=0 Mo=";
-    for name in ["c7b2835c.en", "c7b2835c.zh", "64b823dc.en", "64b823dc.zh"] {
+    for name in stored_tables("unstamped") {
         let table = Table(folder("corrected-released"));
-        fs::copy(format!("{frozen}/{name}.csv"), table.path("grades.csv")).expect("it's there");
+        fs::copy(&name, table.path("grades.csv")).expect("it's there");
         for _ in 0..2 {
-            let said = table.grade(&format!("{frozen}/class"), &[]);
+            let said = table.grade(&class, &[]);
             assert_eq!(table.scores(), wanted, "{name}");
             assert!(said.contains("Hal.sql, Ida.txt, Lu.sql.\n"), "{name}: {said}");
         }
@@ -163,47 +171,46 @@ fn namesakes_without_ids_keep_their_corrections() {
 
 /// Since 334499e7, a row's `stamp` says which work was graded. Today's stamp of the same work has to match it.
 #[test]
-fn stamped_tables_of_earlier_releases_keep_every_correction() {
-    let class = format!("{TESTS}/compat/64b823dc/corrected/class");
+fn stamped_tables_keep_every_correction() {
+    let class = format!("{TESTS}/stored/homework/64b823dc/class");
     let wanted = "Ana=1 Bo=0 Cy=1 Di=1 Ed=0 Fay=0.5 Gus=0.8 Hal=0 Ida= Jo=1 Kim=0 Lu= Mo=";
-    for (release, lang) in
-        [("334499e7", "en"), ("334499e7", "zh"), ("6db2e749", "en"), ("6db2e749", "zh")]
-    {
+    for name in stored_tables("stamped") {
         let table = Table(folder("corrected-stamped"));
-        let frozen = format!("{TESTS}/compat/{release}/corrected/{lang}.csv");
-        fs::copy(frozen, table.path("grades.csv")).expect("it's there");
+        fs::copy(&name, table.path("grades.csv")).expect("it's there");
         let said = table.grade(&class, &[]);
-        assert_eq!(table.scores(), wanted, "{release}, {lang}: {said}");
+        assert_eq!(table.scores(), wanted, "{name}: {said}");
     }
 }
 
 #[test]
 fn the_released_table_of_a_workbook_keeps_every_correction() {
-    let frozen = format!("{TESTS}/compat/6db2e749");
-    let table = Table(folder("corrected-released-workbook"));
-    fs::copy(format!("{frozen}/corrected/workbook.csv"), table.path("grades.csv"))
-        .expect("it's there");
-    let said = table
-        .grade(&format!("{frozen}/answers.xlsx"), &["--roster", &format!("{frozen}/roster.xlsx")]);
-    assert_eq!(table.scores(), "林晓=1 周敏=0.5 王五=0.2", "{said}");
+    let answers = format!("{TESTS}/stored/homework/6db2e749/answers.xlsx");
+    let roster = format!("{TESTS}/stored/homework/6db2e749/roster.xlsx");
+    for name in stored_tables("workbook") {
+        let table = Table(folder("corrected-released-workbook"));
+        fs::copy(&name, table.path("grades.csv")).expect("it's there");
+        let said = table.grade(&answers, &["--roster", &roster]);
+        assert_eq!(table.scores(), "林晓=1 周敏=0.5 王五=0.2", "{name}: {said}");
+    }
 }
 
 /// The download has day-first dates, an unfinished attempt, a partner's name, repeated tables, a comment and two tries.
 #[test]
 fn the_released_tables_of_several_attempts_keep_every_correction() {
-    let frozen = format!("{TESTS}/compat/346db866");
-    let roster = format!("{frozen}/roster.csv");
+    let attempts = format!("{TESTS}/stored/homework/346db866/attempts.csv");
+    let roster = format!("{TESTS}/stored/homework/346db866/roster.csv");
     let named =
         "Ana Ruiz=0.1 Bo Chen=0.2 Cy Park=0.3 Di Wu=0.4 Ed Moss=0.5 Fay Lin=0.6 Gus Orr=0.7";
-    for (name, flags, wanted) in [
-        ("with-roster", &["--roster", roster.as_str()][..], named),
-        ("without-roster", &[][..], "=0.1 =0.2 =0.3 =0.4 =0.5 =0.6"),
+    for (kind, flags, wanted) in [
+        ("attempts-with-roster", &["--roster", roster.as_str()][..], named),
+        ("attempts-without-roster", &[][..], "=0.1 =0.2 =0.3 =0.4 =0.5 =0.6"),
     ] {
-        let table = Table(folder("corrected-released-attempts"));
-        fs::copy(format!("{frozen}/corrected/{name}.csv"), table.path("grades.csv"))
-            .expect("it's there");
-        let said = table.grade(&format!("{frozen}/attempts.csv"), flags);
-        assert_eq!(table.scores(), wanted, "{name}: {said}");
+        for name in stored_tables(kind) {
+            let table = Table(folder("corrected-released-attempts"));
+            fs::copy(&name, table.path("grades.csv")).expect("it's there");
+            let said = table.grade(&attempts, flags);
+            assert_eq!(table.scores(), wanted, "{name}: {said}");
+        }
     }
 }
 

@@ -4,7 +4,7 @@
 mod account;
 mod libpq;
 mod login;
-mod released;
+mod samples;
 
 use fencelab_sql::Value;
 use fencelab_test_servers::{
@@ -120,8 +120,9 @@ fn comes_to_no_harm(setup: &Setup, system: &'static System) {
     if system.scheme == "mysql" {
         tells_a_table_from_the_database_of_its_name(&shop);
     } else {
-        released::answers_as_released(&shop.url_of_li());
-        released::answers_as_documented(&shop.url_of_li());
+        samples::stored_scripts_keep_their_statuses(&shop.url_of_li());
+        samples::documented_scripts_keep_their_statuses(&shop.url_of_li());
+        samples::json_has_the_documented_fields(&shop.url_of_li());
     }
     let rows = shop.ask(Some("shop"), &["SELECT id, balance FROM account"]);
     assert_eq!(rows, [[Value::Integer(7), Value::Integer(1)]]);

@@ -124,6 +124,47 @@ test("it follows its content and attributes, and keeps its state when it's moved
   assert.ok(await figure.locator("[data-outcome]").isHidden());
 });
 
+test("attributes give the words, the slider, and the buttons of a store", async (context) => {
+  const text = LATE.replace("store S", "store Cache  accepts any\nstore S").replaceAll(/write "\w+"/g, "$& to S");
+  const words = 'say="Drag it." ask="How long?" names="S=the database, A=worker A"';
+  const controls = 'handle="A pause" store="S" accepts="any, token > seen, token = holder"';
+  const { figure } = await open(context, SCRIPT + element(`${words} ${controls}`, text));
+  await showsOutcome(figure, "overwritten");
+  assert.equal(await figure.getByRole("group", { name: "Drag it. How long?" }).count(), 1);
+  assert.match(await figure.locator("[data-outcome]").innerText(), /worker A.*the database/i);
+  assert.equal(await figure.getByRole("radio").count(), 3);
+
+  await figure.getByRole("radio").nth(1).check();
+  await showsOutcome(figure, "late-refused");
+  await figure.getByRole("slider").press("Home");
+  await showsOutcome(figure, "in-order");
+  assert.doesNotMatch(await figure.evaluate((made) => made.text), /A pause 18s/);
+});
+
+test("an empty `handle` is no slider, and `theme` wins over the page's", async (context) => {
+  const { figure } = await open(context, SCRIPT + element('handle="" theme="dark"'));
+  await hasStatus(figure, "ready");
+  assert.equal(await figure.getByRole("slider").count(), 0);
+  await hasPaper(figure, DARK_PAPER);
+});
+
+test("it shows the text's title, question and note, in each of the page's colours", async (context) => {
+  const text = `title "Too late"\nask "How long?"\n${LATE.replace("18s", '18s drag note "a long GC"')}`;
+  const colour = (place) => `rgb(200, 100, ${place})`;
+  const names = ["background", "text", "accent", "good", "risk", "harm"];
+  const properties = names.map((name, place) => `--fencelab-${name}: ${colour(place)};`).join("");
+  const { figure } = await open(context, `${SCRIPT}<div style="${properties}">${element("", text)}</div>`);
+  await showsOutcome(figure, "overwritten");
+  const card = await figure.locator(".fl-card").textContent();
+  for (const words of ["Too late", "How long?", "a long GC"]) assert.ok(card.includes(words), words);
+
+  const used = await figure.locator("*").evaluateAll((parts) => {
+    const styles = parts.map((part) => getComputedStyle(part));
+    return styles.flatMap(({ color, backgroundColor, fill }) => [color, backgroundColor, fill]);
+  });
+  for (const [place, name] of names.entries()) assert.ok(used.includes(colour(place)), name);
+});
+
 test("`fixed` is a button to a second timeline", async (context) => {
   const fixed = LATE.replace("10s", "60s").replace("11s  B", "61s  B").replace("13s", "63s");
   const { figure } = await open(context, SCRIPT + element(`fix="a longer lease" fixed='${fixed}'`));

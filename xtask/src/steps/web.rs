@@ -121,20 +121,27 @@ fn loader_tests() -> Outcome<Vec<PathBuf>> {
     Ok(tests.into_iter().filter_map(made).collect())
 }
 
-/// Tries the frozen inputs in `tests/compat/`, and the examples in `tests/documented/`.
-pub fn compat() -> Outcome {
-    run(cargo().args(["test", "--workspace", "--test", "testsuite", "compat::"]))?;
+/// Opens the samples in `tests/stored/`. The step `native` has run the Rust tests that read them.
+pub fn stored() -> Outcome {
+    test_in_node_and_browser("stored")
+}
+
+/// Runs the examples in `tests/documented/`, except for those in Rust.
+pub fn documented() -> Outcome {
+    test_in_node_and_browser("documented")
+}
+
+/// Runs the Node tests in a folder of `tests/`, and the Playwright project of the same name.
+fn test_in_node_and_browser(name: &str) -> Outcome {
     build_site()?;
     build_package()?;
+    let mut tests = sorted(&root().join("tests").join(name))?;
+    tests.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     run(node_runner()?
-        .args(
-            ["released", "figures", "element", "controls", "quiz"]
-                .map(|name| format!("tests/compat/{name}.test.mjs")),
-        )
-        .args(["command", "package"].map(|name| format!("tests/documented/{name}.test.mjs")))
+        .args(tests)
         .env("FENCELAB_CLI", command_with_bundle()?.get_program())
         .env(browser::VARIABLE, browser::path()?))?;
-    run(&mut playwright("compat")?)
+    run(&mut playwright(name)?)
 }
 
 pub fn pages() -> Outcome {

@@ -105,7 +105,7 @@ mod tests {
 
     fn old_exercises() -> Vec<Change<String>> {
         let folder =
-            Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/compat/b0b87db/lessons");
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/stored/lessons/b0b87db");
         let book = Book::read(&folder, Author::Anybody).expect("the lessons");
         let items = book.lessons.iter().flat_map(|lesson| lesson.items());
         let exercises = items.filter_map(|item| match &item.kind {

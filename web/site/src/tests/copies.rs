@@ -86,20 +86,20 @@ fn a_folder_that_was_copied_by_hand_builds_too() {
 #[test]
 fn only_the_repositorys_own_folder_is_held_to_its_rules() {
     assert_eq!(Author::of(&ours()), Author::Project);
-    for other in ["levels", "../tests/compat/b0b87db/lessons", "../tests", "missing"] {
+    for other in ["levels", "../tests/stored/lessons/b0b87db", "../tests", "missing"] {
         assert_eq!(Author::of(&ours().join(other)), Author::Anybody, "{other}");
     }
 }
 
-/// Each release's `borrowed.txt` has the names that it added.
+/// Each file in `borrowed/` has the names that a release added.
 #[test]
 fn every_name_that_a_release_let_lessons_borrow_still_works() {
     let terms = book::terms(Path::new("lessons"), &Root::course()).expect("they can be read");
     let mut names = String::new();
-    for entry in fs::read_dir(ours().join("../tests/compat")).expect("it is there").flatten() {
-        if entry.path().is_dir() {
-            names += &fs::read_to_string(entry.path().join("borrowed.txt")).expect("each has one");
-        }
+    for entry in
+        fs::read_dir(ours().join("../tests/stored/borrowed")).expect("it is there").flatten()
+    {
+        names += &fs::read_to_string(entry.path()).expect("it is text");
     }
     assert!(names.lines().count() > 400);
     for name in names.lines() {

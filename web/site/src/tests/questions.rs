@@ -142,7 +142,7 @@ fn a_question_has_its_own_names_and_those_of_its_quiz() {
 
 #[test]
 fn a_page_reads_each_question_as_the_build_has_it() {
-    for folder in ["lessons", "tests/compat/346db866/lessons"] {
+    for folder in ["lessons", "tests/stored/lessons/346db866"] {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(folder);
         let book = Book::read(&folder, Author::of(&folder)).expect("the lessons");
         for item in book.lessons.iter().flat_map(Lesson::items_and_guesses) {

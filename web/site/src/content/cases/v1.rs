@@ -99,7 +99,7 @@ mod tests {
 
     #[test]
     fn every_released_case_opens_with_its_numbers() {
-        let text = include_str!("../../../../../tests/compat/b0b87db/cases.toml");
+        let text = include_str!("../../../../../tests/stored/cases/b0b87db.toml");
         let file: File = toml::from_str(text).expect("it can be read");
         let cases: Vec<Case> = file.cases.into_iter().map(Case::from).collect();
         let texts: Vec<_> = cases

@@ -136,7 +136,7 @@ fn practice_gives_a_new_reader_every_question_but_the_retired_ones() {
 
 #[test]
 fn the_beliefs_that_6db2e749_has_named_stay_named_until_they_are_put_right() {
-    let stored = include_str!("../../../../../tests/compat/6db2e749/mistakes.json");
+    let stored = include_str!("../../../../../tests/stored/local-storage/6db2e749-mistakes.json");
     let stored: BTreeMap<String, String> = serde_json::from_str(stored).expect("storage");
     let unnamed = ["application-check", "counter-deleted", "number-second", "watermark-restored"];
     for (key, card) in stored {

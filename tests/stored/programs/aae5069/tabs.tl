@@ -1,0 +1,3 @@
+store S
+worker A:
+	read

@@ -1,0 +1,3 @@
+store S
+0s A write "a"
+1s A pause 5s drag

@@ -1,0 +1,3 @@
+store S = "1"
+0s A write -2
+always S >= 0

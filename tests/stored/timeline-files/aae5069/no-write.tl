@@ -1,0 +1,3 @@
+lock L
+store S
+A acquire

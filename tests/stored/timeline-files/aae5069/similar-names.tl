@@ -1,0 +1,4 @@
+lock L
+store S
+A acquire
+a write "x"

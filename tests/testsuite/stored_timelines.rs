@@ -1,0 +1,50 @@
+//! The timelines and programs of each release keep the verdicts that version 0.1.4 gave them.
+
+use fencelab::{Headline, check, explore::Options, program::Document};
+use std::{collections::BTreeMap, fs, path::Path};
+
+/// Texts by the name of their timeline.
+type ByName = BTreeMap<String, String>;
+
+const STORED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stored");
+
+fn stored(name: &str) -> String {
+    fs::read_to_string(Path::new(STORED).join(name)).expect("it's there")
+}
+
+/// The headline, the expectations and the properties of a text's run and, for a program, the explorer's answer.
+fn verdict(text: &str) -> String {
+    let checked = check(text, Options::default()).expect("it's readable");
+    let document = Document::parse(text);
+    let timeline = document.timeline();
+    let headline = Headline::of(&timeline, &checked.run);
+    let result = if checked.run.all_passed() { "passes" } else { "fails" };
+    let violated = checked.run.verdicts.iter().filter(|verdict| !verdict.holds());
+    let violated: Vec<_> = violated.map(|verdict| verdict.property.as_text()).collect();
+
+    let kind = headline.as_text();
+    let impact = headline.impact().as_text();
+    let of_run = format!("{kind} ({impact}); {result}; violates [{}]", violated.join(", "));
+    match checked.report {
+        Some(report) => format!("{of_run}; {}", format!("{:?}", report.answer).to_lowercase()),
+        None => of_run,
+    }
+}
+
+#[test]
+fn every_stored_timeline_keeps_its_verdict() {
+    let recorded: BTreeMap<String, ByName> =
+        serde_json::from_str(&stored("verdicts.json")).expect("it's JSON");
+    let files = fs::read_dir(Path::new(STORED).join("timelines")).expect("it's there").count();
+    assert!(files > 0);
+    assert_eq!(recorded.len(), files, "a file in timelines/ has no verdicts");
+
+    for (release, verdicts) in recorded {
+        let texts: ByName =
+            serde_json::from_str(&stored(&format!("timelines/{release}.json"))).expect("it's JSON");
+        assert!(texts.keys().eq(verdicts.keys()), "{release} lacks a verdict");
+        for (name, text) in texts {
+            assert_eq!(verdict(&text), verdicts[&name], "{release}: {name}\n{text}");
+        }
+    }
+}
