@@ -125,6 +125,8 @@ pub mod program;
 #[doc(hidden)]
 pub mod run;
 pub mod sim;
+#[doc(hidden)]
+pub mod text;
 pub mod timeline;
 pub mod verdict;
 mod word;

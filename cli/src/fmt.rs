@@ -29,7 +29,7 @@ fn one(
     answer: &mut Answer,
     lang: Lang,
 ) -> Result<(), String> {
-    let text = files::text(file, bytes, lang)?;
+    let text = files::unicode_text(file, bytes, lang)?;
     sql::refuse(file, &text, lang)?;
     let neat = Document::format(&text);
     if check {

@@ -6,7 +6,7 @@ mod retyped;
 
 use fencelab::{
     program::Document,
-    timeline::{Diagnostic, Severity, complete, decode, format, parse},
+    timeline::{Diagnostic, Severity, complete, format, parse},
     wording::Lang,
 };
 use std::{fs, path::Path};
@@ -35,7 +35,9 @@ fn assert_means(typed: &str, plain: &str) {
 #[test]
 fn each_case_has_the_result_in_its_name() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cases/typed");
-    let read = |file: &Path| decode(&fs::read(file).expect("it's there")).expect("it's a text");
+    let read = |file: &Path| {
+        fencelab_decode::text(&fs::read(file).expect("it's there")).expect("it's a text")
+    };
     let (clean, mut counts) = (read(&folder.join("clean.tl")), [0, 0]);
     for file in fs::read_dir(&folder).expect("it's there").map(|it| it.expect("a file").path()) {
         if file.to_string_lossy().ends_with(".same.tl") {

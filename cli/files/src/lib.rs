@@ -1,11 +1,7 @@
 //! Reads input files, and writes output files atomically.
 
-use fencelab::{
-    pick,
-    printable::visible,
-    timeline::{decode, limits::TEXT_BYTES_MAX},
-    wording::Lang,
-};
+use fencelab::{pick, printable::visible, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
+use fencelab_decode::DecodeError;
 use same_file::Handle;
 #[cfg(unix)]
 use std::os::unix::fs::{MetadataExt, fchown};
@@ -20,7 +16,7 @@ use std::{
 /// # Errors
 /// Names the file and says why it can't be opened, that it's too long, or where it can't be decoded.
 pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
-    text(file, &bytes(file, lang)?, lang)
+    text(file, &bytes(file, lang)?, fencelab_decode::text, lang)
 }
 
 /// The bytes of a file, or of standard input for `-`.
@@ -43,11 +39,20 @@ pub fn bytes(file: &Path, lang: Lang) -> Result<Vec<u8>, String> {
     Ok(bytes)
 }
 
-/// The text in the bytes of this file.
+/// The text in the bytes of a file that will be rewritten, so that a wrong guess at its encoding would destroy it.
 ///
 /// # Errors
 /// Names the file and its likely encoding.
-pub fn text(file: &Path, bytes: &[u8], lang: Lang) -> Result<String, String> {
+pub fn unicode_text(file: &Path, bytes: &[u8], lang: Lang) -> Result<String, String> {
+    text(file, bytes, fencelab_decode::unicode_text, lang)
+}
+
+fn text(
+    file: &Path,
+    bytes: &[u8],
+    decode: fn(&[u8]) -> Result<String, DecodeError>,
+    lang: Lang,
+) -> Result<String, String> {
     let text = decode(bytes).map_err(|error| about(file, &error.message(lang), lang))?;
     // Spans in JSON count the bytes of a UTF-8 file, with its byte order mark.
     let mark = "\u{feff}";

@@ -2,9 +2,9 @@
 
 mod archive;
 mod blackboard;
+pub mod checksum;
 pub mod content;
 mod docx;
-pub mod encoding;
 mod folder;
 pub mod grading_sheet;
 pub mod headings;

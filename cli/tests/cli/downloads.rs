@@ -36,7 +36,7 @@ pub fn zip(files: &[(&str, &dyn AsRef<[u8]>)]) -> Vec<u8> {
 }
 
 /// The bytes with each `old` replaced by a `new` of the same length.
-fn patched(mut bytes: Vec<u8>, old: &[u8], new: &[u8]) -> Vec<u8> {
+pub fn patched(mut bytes: Vec<u8>, old: &[u8], new: &[u8]) -> Vec<u8> {
     while let Some(at) = bytes.windows(old.len()).position(|window| window == old) {
         bytes[at..at + old.len()].copy_from_slice(new);
     }

@@ -43,13 +43,30 @@ fn a_text_that_is_too_long_is_refused_and_not_cut() {
 
 #[test]
 fn a_file_that_is_no_text_is_refused() {
-    let bytes = b"lock L\nA acquire # caf\xe9\n";
-    let file = file(&folder("latin"), "latin.tl", bytes);
-    for reader in READERS {
-        let (code, out, err) = fencelab(&[reader, &[path(&file)]].concat(), "");
-        assert_eq!((code, out.as_str()), (Some(2), ""), "{reader:?}");
-        assert!(err.contains("line 2 is not UTF-8"), "{err}");
+    let table: [(&[u8], &str); 2] =
+        [(b"\x89PNG\0\0", "it isn't text"), (b"\xef\xbb\xbflock L\n# caf\xe9\n", "line 2 is not")];
+    for (bytes, told) in table {
+        let file = file(&folder("no-text"), "a.tl", bytes);
+        for reader in READERS {
+            let (code, out, err) = fencelab(&[reader, &[path(&file)]].concat(), "");
+            assert_eq!((code, out.as_str()), (Some(2), ""), "{reader:?}");
+            assert!(err.contains(told), "{err}");
+        }
+        assert_eq!(fs::read(&file).expect("it is there"), bytes);
     }
+}
+
+#[test]
+fn gbk_is_read_like_utf8_but_fmt_does_not_rewrite_a_guess() {
+    let bytes = b"lock L\n\xbc\xd7   acquire\n";
+    let file = file(&folder("gbk"), "a.tl", bytes);
+    assert_eq!(
+        fencelab(&["run", path(&file)], ""),
+        fencelab(&["run", "-"], "lock L\n甲 acquire\n")
+    );
+
+    let (code, _, err) = fencelab(&["fmt", path(&file)], "");
+    assert!(code == Some(2) && err.contains("line 2 is not UTF-8, but probably GBK"), "{err}");
     assert_eq!(fs::read(&file).expect("it is there"), bytes);
 }
 

@@ -7,6 +7,7 @@ mod command;
 mod corrections;
 mod documents;
 mod downloads;
+mod encodings;
 mod explore;
 mod files;
 mod grade;

@@ -2,10 +2,8 @@
 
 pub use crate::markdown::fence::{Fence, Word};
 
-use crate::markdown::{
-    fence::is_closed,
-    typed::{half_width, unindented, with_plain_line_ends},
-};
+use crate::markdown::{fence::is_closed, typed::half_width};
+use fencelab::text::{dedent, with_unix_line_ends};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
 /// The language of a quiz's block.
@@ -41,7 +39,7 @@ impl Fence {
 /// The fenced code blocks of a page, in their order.
 #[must_use]
 pub fn code_blocks(page: &str) -> Vec<CodeBlock> {
-    blocks_below(&with_plain_line_ends(page), 0, 0)
+    blocks_below(&with_unix_line_ends(page), 0, 0)
 }
 
 /// The lines that look like the start of a quiz, but begin no code block, as right below an HTML tag.
@@ -56,7 +54,7 @@ pub fn stray_fences(page: &str) -> Vec<usize> {
 
     let mut stray = Vec::new();
     let mut is_in_comment = false;
-    for (number, line) in (1..).zip(with_plain_line_ends(page).lines()) {
+    for (number, line) in (1..).zip(with_unix_line_ends(page).lines()) {
         let typed: String =
             line.trim_start_matches([' ', '\t', '>']).chars().map(half_width).collect();
         let is_fence = typed.starts_with("~~~") || typed.starts_with("```");
@@ -103,7 +101,7 @@ fn blocks_below(text: &str, lines_above: usize, depth: usize) -> Vec<CodeBlock> 
             }),
             // MkDocs indents what is inside a callout or a tab.
             CodeBlockKind::Indented if depth < CALLOUTS_MAX => {
-                blocks.extend(blocks_below(&unindented(&code), above, depth + 1));
+                blocks.extend(blocks_below(&dedent(&code), above, depth + 1));
             }
             CodeBlockKind::Indented => {}
         }

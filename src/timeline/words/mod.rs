@@ -1,9 +1,8 @@
-//! The first stage: from bytes to lines of words. Nothing here knows what a line means.
+//! The first stage: from a text to lines of words. Nothing here knows what a line means.
 //!
 //! [`lex`] splits a text into pieces, and [`source_lines`] groups them. The other files answer questions about single
 //! words: which keyword it spells, whether it's a name or a time, and what it could be a typo of.
 
-mod decode;
 mod duration;
 mod edit;
 mod keywords;
@@ -17,7 +16,6 @@ mod span;
 mod spelling;
 mod typos;
 
-pub use decode::{DecodeError, decode};
 pub use duration::{parse_time, spell_time};
 pub use edit::Edit;
 pub use lexer::{Piece, PieceKind, is_newline};

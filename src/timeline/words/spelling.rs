@@ -1,15 +1,15 @@
 //! Recognizes a keyword however it was typed: `ACQUIRE`, `Acquires`, `ａｃｑｕｉｒｅ`.
 
+use crate::text::half_width;
+
 /// The ASCII character for one that a Chinese keyboard or a word processor types instead.
 pub(super) fn to_half_width(c: char) -> char {
     match c {
-        // Each full-width character has the same distance from its ASCII one.
-        '！'..='～' => char::from_u32(u32::from(c) - 0xFEE0).unwrap_or(c),
         '。' => '.',
         '《' => '<',
         '》' => '>',
         '‐'..='–' | '−' => '-',
-        _ => c,
+        _ => half_width(c),
     }
 }
 

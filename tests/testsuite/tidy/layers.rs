@@ -15,7 +15,7 @@ const LAYERS: [Folder; 16] = [
         layers: &[
             "UnknownWord",
             "word",
-            "lang | printable",
+            "lang | printable | text",
             // The names under which `lib.rs` re-exports the machines.
             "client | clock | ids | lease | rows | store | time | token",
             "machine",

@@ -1,8 +1,8 @@
 //! One file, cell or link that a student has handed in. Any of them may be the answer.
 
 use crate::read::{
+    checksum::crc,
     content::Content,
-    encoding,
     headings::{FEEDBACK, has_any},
     html,
     upload::Upload,
@@ -103,7 +103,7 @@ impl Item {
 pub fn checksum<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
     let mut checksums = sorted_checksums(items);
     checksums.dedup();
-    encoding::checksum(checksums.as_flattened())
+    crc(checksums.as_flattened())
 }
 
 /// Whether any of them is more than an empty file, a name or a time.
@@ -113,7 +113,7 @@ pub fn has_work(items: &[Item]) -> bool {
 
 /// The checksum in the stamps of release 334499e7.
 pub fn checksum_with_copies<'i>(items: impl IntoIterator<Item = &'i Item>) -> u32 {
-    encoding::checksum(sorted_checksums(items).as_flattened())
+    crc(sorted_checksums(items).as_flattened())
 }
 
 fn sorted_checksums<'i>(items: impl IntoIterator<Item = &'i Item>) -> Vec<[u8; 4]> {

@@ -9,7 +9,7 @@ use crate::{
     read::layout::{Indentation, Layout},
     words::digits,
 };
-use fencelab::{program::Document, timeline::Code};
+use fencelab::{program::Document, text::dedent, timeline::Code};
 use fencelab_lesson::meanings;
 use std::collections::BTreeSet;
 
@@ -144,7 +144,8 @@ fn is_typo(line: &str) -> bool {
 fn blocks(text: &str, starter: StarterCode, count_max: usize) -> Vec<String> {
     let lines: Vec<&str> = text.lines().collect();
     let blocks = lines.split(|line| is_fence(line) || is_caption(line)).map(|block| {
-        let code = without_prose(&dedent(block));
+        let block = dedent(&block.join("\n"));
+        let code = without_prose(&Vec::from_iter(block.lines()));
         (BTreeSet::from_iter(starter.statements(&code)), code)
     });
     let blocks: Vec<_> = blocks.filter(|(lines, _)| sets_scene(lines)).take(count_max).collect();
@@ -171,13 +172,6 @@ fn is_caption(line: &str) -> bool {
         || ["else", "if", "repeat", "worker", "workers"]
             .contains(&&*first_word(line).to_lowercase());
     line.trim_end().ends_with([':', '：']) && !is_code
-}
-
-/// The lines without the indentation that they share, as in a Markdown list.
-fn dedent<'t>(lines: &[&'t str]) -> Vec<&'t str> {
-    let indent = |line: &&str| line.len() - line.trim_start_matches([' ', '\t']).len();
-    let shared = lines.iter().filter(|line| !line.trim().is_empty()).map(indent).min();
-    lines.iter().map(|line| line.get(shared.unwrap_or(0)..).unwrap_or_default()).collect()
 }
 
 /// A block without the prose above and below its code. Prose within the code stays an error.

@@ -11,13 +11,12 @@ use crate::{
     assign::item::Item,
     read::{
         content::{self, Body, Content},
-        encoding::unix,
         html,
         layout::{DEFAULT_TAB_TWIPS, Layout},
         link::{self, LinkKind},
     },
 };
-use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
+use fencelab::{say, text::with_unix_line_ends, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use std::collections::BTreeSet;
 
 /// Links and pieces of code beyond this number aren't read. A student hands in one.
@@ -224,7 +223,9 @@ fn readings(plain: &str, html: Option<&str>, starter: StarterCode, lang: Lang) -
     for link in links.take(SNIPPETS_MAX) {
         match link.text(kind) {
             Ok(code) if starter.statements(&code).is_empty() => {}
-            Ok(code) => found.push(Reading::of(Snippet::whole(&unix(&code)), starter)),
+            Ok(code) => {
+                found.push(Reading::of(Snippet::whole(&with_unix_line_ends(&code)), starter))
+            }
             Err(damage) => found.push(Reading::Document(damage.why(lang))),
         }
     }

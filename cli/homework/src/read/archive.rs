@@ -2,11 +2,14 @@
 
 use super::{
     content::Content,
-    encoding,
     upload::{self, Upload},
 };
+use encoding_rs::{GBK, UTF_8};
 use fencelab::{say, wording::Lang};
-use std::io::{Cursor, Read, Seek};
+use std::{
+    borrow::Cow,
+    io::{Cursor, Read, Seek},
+};
 use zip::{ZipArchive, read::ZipFile};
 
 /// How many zips may be around a file, the download included.
@@ -163,11 +166,14 @@ fn uploads<R: Read + Seek>(
     Ok(all)
 }
 
-/// Many archivers don't say that a name is UTF-8, and Chinese Windows writes GBK.
+/// Many archivers don't say that a name is UTF-8, and Chinese Windows writes GBK. Any other name is in the zip format's
+/// own encoding, code page 437, which the detector doesn't know.
 fn name_of<R: Read>(entry: &ZipFile<R>) -> String {
-    let raw = entry.name_raw();
-    let name = String::from_utf8(raw.to_vec()).ok().or_else(|| encoding::chinese(raw));
-    name.unwrap_or_else(|| entry.name().unwrap_or(String::from_utf8_lossy(raw)).into_owned())
+    let name = fencelab_decode::decode(entry.name_raw());
+    if [UTF_8, GBK].contains(&name.encoding) && !name.is_damaged {
+        return name.text;
+    }
+    entry.name().map_or(name.text, Cow::into_owned)
 }
 
 fn damaged_message(lang: Lang) -> String {

@@ -2,13 +2,13 @@
 
 use super::{
     blackboard,
+    checksum::{self, crc},
     docx::{self, WordDocument},
-    encoding::{self, checksum, unix},
     html,
     layout::Layout,
     workbook,
 };
-use fencelab::{say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
+use fencelab::{say, text::with_unix_line_ends, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use fencelab_files as files;
 use std::{
     io::{self, Read},
@@ -67,7 +67,7 @@ impl Content {
     fn new(body: Body, bytes: &[u8]) -> Self {
         Self {
             body,
-            checksum: checksum(bytes),
+            checksum: crc(bytes),
             has_pictures: false,
             layout: Layout::default(),
             styled: None,
@@ -99,10 +99,25 @@ impl Content {
         if extension == "docx" {
             return Ok(Self::of_docx(&bytes, lang));
         }
-        Ok(match decode(&bytes, lang) {
-            Ok(text) => Self::of_text_file(&extension, &text),
-            Err(why) => Self::new(Body::Attachment(why), &bytes),
-        })
+        Ok(Self::of_bytes(&extension, &bytes, lang))
+    }
+
+    fn of_bytes(extension: &str, bytes: &[u8], lang: Lang) -> Self {
+        // A damaged character in a comment doesn't keep an answer from being graded.
+        let decoded = fencelab_decode::decode(bytes);
+        if decoded.text.contains('\0') || decoded.is_damaged && bytes.contains(&0) {
+            let why = say!(lang,
+                zh: "这不是文本文件，或者是不带BOM的UTF-16。",
+                en: "This isn't a text file, or it's UTF-16 without a byte order mark (BOM).");
+            return Self::new(Body::Attachment(why), bytes);
+        }
+
+        let mut content = Self::of_text_file(extension, &decoded.text);
+        if decoded.is_guess() {
+            content.checksum =
+                Self::of_text_file(extension, &checksum::stamped_text(bytes)).checksum;
+        }
+        content
     }
 
     fn of_workbook(extension: &str, bytes: Vec<u8>, lang: Lang) -> Self {
@@ -134,6 +149,7 @@ impl Content {
     }
 
     fn of_text_file(extension: &str, text: &str) -> Self {
+        let text = &with_unix_line_ends(text);
         match blackboard::read(text).filter(|_| extension == "txt") {
             Some(receipt) => Self { sender: Some(receipt.sender), ..Self::text(&receipt.answer) },
             None => Self::text(text),
@@ -164,7 +180,7 @@ fn unreadable_format(extension: &str, bytes: &[u8], lang: Lang) -> Option<Body> 
             en: "Only zip archives are read. Unpack this .{extension} file first.")));
     }
     // Platforms export typed answers as HTML under this extension.
-    if extension == "doc" && html::is_html(&unix(&String::from_utf8_lossy(bytes))) {
+    if extension == "doc" && html::is_html(&with_unix_line_ends(&String::from_utf8_lossy(bytes))) {
         return None;
     }
     let why = say!(lang,
@@ -176,14 +192,6 @@ fn unreadable_format(extension: &str, bytes: &[u8], lang: Lang) -> Option<Body> 
     DOCUMENTS.contains(&extension).then_some(Body::Document(why))
 }
 
-fn decode(bytes: &[u8], lang: Lang) -> Result<String, String> {
-    let text = encoding::decode(bytes, lang).map_err(|why| unreadable_message(&why, lang))?;
-    if text.contains('\0') {
-        return Err(say!(lang, zh: "这不是文本文件。", en: "This isn't a text file."));
-    }
-    Ok(unix(&text))
-}
-
 pub fn too_long_message(size_max: usize, lang: Lang) -> String {
     say!(lang,
         zh: "文件太长，最多{size_max}字节。",
@@ -191,9 +199,6 @@ pub fn too_long_message(size_max: usize, lang: Lang) -> String {
 }
 
 pub fn io_error_message(error: &io::Error, lang: Lang) -> String {
-    unreadable_message(&files::reason(error, lang), lang)
-}
-
-fn unreadable_message(why: &str, lang: Lang) -> String {
+    let why = files::reason(error, lang);
     say!(lang, zh: "文件读不了：{why}。", en: "The file can't be read: {why}.")
 }

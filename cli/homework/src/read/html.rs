@@ -1,7 +1,7 @@
 //! Turns the HTML of an LMS's editor into the text that it shows.
 
 use super::{
-    encoding,
+    checksum::crc,
     layout::{FormattedLine, Layout, LineFormat},
 };
 use html5ever::tokenizer::{
@@ -174,7 +174,7 @@ impl Page {
     fn add_style(&mut self, style: &str) {
         if !style.is_empty() {
             let all = format!("{} {style}", self.current.format.style);
-            self.current.format.style = encoding::checksum(all.as_bytes()).to_string();
+            self.current.format.style = crc(all.as_bytes()).to_string();
         }
     }
 

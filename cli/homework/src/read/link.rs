@@ -2,7 +2,7 @@
 //! text is in the link.
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
-use fencelab::{say, wording::Lang};
+use fencelab::{say, text::with_unix_line_ends, wording::Lang};
 use flate2::{Decompress, FlushDecompress, Status};
 use serde_json::Value;
 use std::sync::LazyLock;
@@ -13,7 +13,7 @@ const SIZE_MAX: usize = 256 * 1024;
 /// The only template literal of the page's own file, escaped as in JSON.
 static DICTIONARY: LazyLock<String> = LazyLock::new(|| {
     let source = include_str!("../../../../web/loader/link/dictionary.ts");
-    let typical = source.split('`').nth(1).unwrap_or_default().replace("\r\n", "\n");
+    let typical = with_unix_line_ends(source.split('`').nth(1).unwrap_or_default());
     let json = Value::from(typical).to_string();
     json[1..json.len() - 1].to_owned()
 });

@@ -8,14 +8,13 @@ mod xls_formats;
 pub use grid::Worksheet;
 
 use super::{
-    encoding::{self, unix},
     html,
     table::{self, CELLS_MAX, Table},
 };
 use crate::listing::first_few;
 use calamine::{Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx};
 use cell::{cell_text, padded_width};
-use fencelab::{printable::visible, say, wording::Lang};
+use fencelab::{printable::visible, say, text::with_unix_line_ends, wording::Lang};
 use grid::{BYTES_MAX, Grid, check_size};
 use std::io::{self, Cursor, Read, Seek};
 use xls_formats::XlsFormats;
@@ -55,7 +54,8 @@ pub fn read(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
     if bytes.starts_with(b"%PDF") {
         return Err(no_workbook(lang));
     }
-    let text = unix(&encoding::decode(bytes, lang)?);
+    let text = fencelab_decode::text(bytes).map_err(|error| error.message(lang))?;
+    let text = with_unix_line_ends(&text);
     if html::is_html(&text) && text.contains("</") {
         return web_page::read(&text, lang);
     }

@@ -4,12 +4,9 @@ use super::stamp::Stamp;
 use crate::{
     assign::{item, submission::Submission},
     judge::choice::Choice,
-    read::{
-        encoding::{self, unix},
-        table::{self, Table},
-    },
+    read::table::{self, Table},
 };
-use fencelab::{printable::visible, wording::Lang};
+use fencelab::{printable::visible, text::with_unix_line_ends};
 use std::{fs, path::Path};
 
 const HEADER: [&str; 8] = ["who", "result", "why", "id", "name", "score", "stamp", "graded"];
@@ -86,7 +83,7 @@ pub struct SavedTable {
 
 /// `None` if the file is no table of grades.
 pub fn read(path: &Path) -> Option<SavedTable> {
-    let text = unix(&encoding::decode(&fs::read(path).ok()?, Lang::En).ok()?);
+    let text = with_unix_line_ends(&fencelab_decode::text(&fs::read(path).ok()?).ok()?);
     let records = Table::parse(&text).records;
     let (header, records) = records.split_first()?;
     // Tables of release aae5069 have only three columns.

@@ -13,7 +13,6 @@ use crate::{
     },
     listing::first_few,
     read::{
-        encoding,
         grading_sheet::GradingSheet,
         table::{self, Table, parse_number},
     },
@@ -52,7 +51,7 @@ impl Gradebook {
                 en: "--gradebook needs the CSV file that the platform exports")));
         }
         let bytes = fs::read(path).map_err(|error| refuse(files::reason(&error, lang)))?;
-        let text = encoding::decode(&bytes, lang).map_err(refuse)?;
+        let text = fencelab_decode::text(&bytes).map_err(|error| refuse(error.message(lang)))?;
         let table = Table::parse(text.trim_start_matches(BYTE_ORDER_MARK));
         let sheet = GradingSheet::new(&table, title, lang).map_err(refuse)?;
         let has_mark = bytes.starts_with(BYTE_ORDER_MARK.as_bytes());

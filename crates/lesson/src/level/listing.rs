@@ -111,7 +111,7 @@ pub fn whole_diff(old: &str, new: &str) -> String {
 pub(super) fn changed_lines(old: &str, new: &str) -> Vec<usize> {
     let line_count = old.lines().count();
     let mut lines = Vec::new();
-    for Change { removed, .. } in changes(&unindented(old), &unindented(new)) {
+    for Change { removed, .. } in changes(&with_trimmed_lines(old), &with_trimmed_lines(new)) {
         if !removed.is_empty() {
             lines.extend(removed);
         } else if removed.start < line_count {
@@ -121,7 +121,7 @@ pub(super) fn changed_lines(old: &str, new: &str) -> Vec<usize> {
     lines
 }
 
-fn unindented(code: &str) -> String {
+fn with_trimmed_lines(code: &str) -> String {
     code.lines().flat_map(|line| [line.trim(), "\n"]).collect()
 }
 

@@ -5,6 +5,7 @@ use super::{
     text::{SpanWriter, without_comments},
 };
 use crate::{limits::DEPTH_MAX, mistake::Mistake};
+use fencelab::text::LineIndex;
 use fencelab_lesson::{Span, bilingual};
 use pulldown_cmark::{CodeBlockKind, Event, OffsetIter, Options, Parser, Tag, TagEnd};
 use std::{iter::Peekable, ops::Range};
@@ -41,14 +42,14 @@ pub struct Item {
 /// `warnings` gets what is shown otherwise than its author may expect.
 pub fn parse(text: &str, warnings: &mut Vec<Mistake>) -> Result<Vec<Node>, Mistake> {
     let parser = Parser::new_ext(text, Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES);
-    let line_ends = text.match_indices('\n').map(|(at, _)| at).collect();
+    let lines = LineIndex::new(text);
     let events = parser.into_offset_iter().peekable();
-    Reader { text, line_ends, events, warnings, last_box: None }.nodes(0)
+    Reader { text, lines, events, warnings, last_box: None }.nodes(0)
 }
 
 struct Reader<'a> {
     text: &'a str,
-    line_ends: Vec<usize>,
+    lines: LineIndex,
     events: Peekable<OffsetIter<'a>>,
     warnings: &'a mut Vec<Mistake>,
     /// The box of the item that is being read.
@@ -56,15 +57,11 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn line_at(&self, byte: usize) -> usize {
-        self.line_ends.partition_point(|end| *end < byte) + 1
-    }
-
     /// Reads up to the end of the open quotation or item, or of the text.
     fn nodes(&mut self, depth: usize) -> Result<Vec<Node>, Mistake> {
         let mut nodes = Vec::new();
         while let Some((event, range)) = self.events.peek().cloned() {
-            let line = self.line_at(range.start);
+            let line = self.lines.line_at(range.start);
             if depth > DEPTH_MAX {
                 return Err(Mistake::new(
                     line,
@@ -118,7 +115,7 @@ impl Reader<'_> {
             }
             Tag::HtmlBlock => {
                 let html = self.raw_text(TagEnd::HtmlBlock);
-                self.html(&html, self.line_at(range.start))?
+                self.html(&html, self.lines.line_at(range.start))?
             }
             _ => NodeKind::Paragraph(self.spans_and_end()),
         })
@@ -132,7 +129,7 @@ impl Reader<'_> {
             let nodes = self.nodes(depth + 1)?;
             let is_ticked = std::mem::replace(&mut self.last_box, outer_box);
             let marker = number.map_or("•".to_owned(), |number| format!("{number}."));
-            items.push(Item { line: self.line_at(range.start), marker, is_ticked, nodes });
+            items.push(Item { line: self.lines.line_at(range.start), marker, is_ticked, nodes });
             number = number.map(|number| number + 1);
         }
         Ok(items)
@@ -144,7 +141,7 @@ impl Reader<'_> {
             return Ok(());
         }
         Err(Mistake::new(
-            self.line_at(range.start),
+            self.lines.line_at(range.start),
             bilingual!(
                 zh: "这段代码没有结束。如果整个测验也是用三个反引号开头的，它到这段代码的末尾就结束了：请把测验的开头和结尾改成~~~",
                 en: "this code never ends. If the whole quiz also begins with three backticks, it has ended with this code: begin and end the quiz with ~~~ instead",
@@ -187,7 +184,7 @@ impl Reader<'_> {
             if let Event::TaskListMarker(is_ticked) = event {
                 self.last_box = Some(is_ticked);
             } else if let Some(warning) = writer.add(event) {
-                self.warnings.push(Mistake::new(self.line_at(range.start), warning));
+                self.warnings.push(Mistake::new(self.lines.line_at(range.start), warning));
             }
         }
         writer.finish()

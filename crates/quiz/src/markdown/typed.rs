@@ -1,5 +1,6 @@
 //! Turns a block as people type it into one that Markdown understands. Lines keep their numbers, and code stays as it is.
 
+use fencelab::text::{self, dedent, with_unix_line_ends};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 /// What a ticked box may hold.
@@ -8,20 +9,14 @@ const TICKS: [char; 6] = ['x', 'X', '×', '√', '✓', '✔'];
 /// The ASCII form of a sign from a Chinese keyboard.
 pub fn half_width(sign: char) -> char {
     match sign {
-        '！'..='～' => char::from_u32(u32::from(sign) - 0xfee0).unwrap_or(sign),
         '【' => '[',
         '】' => ']',
-        _ => sign,
+        _ => text::half_width(sign),
     }
 }
 
-/// A text with plain line ends, and without a byte order mark.
-pub fn with_plain_line_ends(text: &str) -> String {
-    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
-}
-
 pub fn cleaned(block: &str) -> String {
-    let text = unindented(&with_plain_line_ends(block));
+    let text = dedent(&with_unix_line_ends(block));
     let is_fence =
         |event: &Event<'_>| matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))));
     let events = Parser::new(&text).into_offset_iter();
@@ -41,14 +36,6 @@ pub fn cleaned(block: &str) -> String {
         start = end + 1;
     }
     cleaned
-}
-
-/// Without the indentation that all lines share.
-pub fn unindented(text: &str) -> String {
-    let depth = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
-    let filled = text.lines().filter(|line| !line.trim().is_empty());
-    let shared = filled.map(depth).min().unwrap_or(0);
-    text.lines().flat_map(|line| [&line[shared.min(depth(line))..], "\n"]).collect()
 }
 
 fn cleaned_line(line: &str) -> String {

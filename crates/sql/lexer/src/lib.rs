@@ -55,9 +55,6 @@ const SIGNS: [(&str, &str); 5] =
 #[must_use]
 pub fn plain(character: char) -> char {
     match character {
-        '\u{ff01}'..='\u{ff5e}' => {
-            char::from_u32(u32::from(character) - 0xfee0).unwrap_or(character)
-        }
         '‘' | '’' => '\'',
         '。' => '.',
         '、' => ',',
@@ -65,7 +62,7 @@ pub fn plain(character: char) -> char {
         '》' => '>',
         '−' => '-',
         '\u{200b}' | '\u{feff}' => ' ',
-        _ => character,
+        _ => fencelab::text::half_width(character),
     }
 }
 

@@ -5,6 +5,7 @@ use crate::script::{
     mistake::{Mistake, Problem},
     statement::{Purpose, Statement},
 };
+use strsim::osa_distance;
 
 /// Words in a row that a server knows, and that SQLite rejects.
 const SERVER_SYNTAX: [&str; 36] = [
@@ -146,29 +147,13 @@ fn is_on_servers(words: &str) -> bool {
         return false;
     }
     if let Some(function) = words.strip_suffix("()") {
-        return !COMMON_FUNCTIONS.iter().any(|known| is_typo_of(function, known));
+        return !COMMON_FUNCTIONS.iter().any(|known| osa_distance(function, known) == 1);
     }
     if let Some((_, option)) = words.split_once(" … ") {
         return TRANSACTION_OPTIONS.contains(&option);
     }
     let (verb, object) = words.split_once(' ').unwrap_or((words, ""));
     !["CREATE", "ALTER", "DROP"].contains(&verb) || SERVER_OBJECTS.contains(&object)
-}
-
-/// Whether one letter is missing, added or wrong, or two are swapped.
-fn is_typo_of(word: &str, known: &str) -> bool {
-    let mut word = word.as_bytes();
-    let mut known = known.as_bytes();
-    while !word.is_empty() && word.first() == known.first() {
-        word = &word[1..];
-        known = &known[1..];
-    }
-    while !word.is_empty() && word.last() == known.last() {
-        word = &word[..word.len() - 1];
-        known = &known[..known.len() - 1];
-    }
-    let is_swapped = word.len() == 2 && word.iter().rev().eq(known);
-    word.len().max(known.len()) == 1 || is_swapped
 }
 
 /// Whether SQLite's syntax error near `word` comes from a server's syntax.

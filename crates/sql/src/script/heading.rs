@@ -11,6 +11,7 @@ use super::{
     worker::workers,
 };
 use fencelab_sql_lexer::plain;
+use strsim::osa_distance;
 
 /// How a comment resembles a heading.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,7 +69,7 @@ impl Lookalike {
             if head.trim() == word {
                 return Some(Self { word, likeness: Likeness::Label });
             }
-            if matches!(words[..], [only] if differs_by_a_slip(only, word)) {
+            if matches!(words[..], [only] if osa_distance(only, word) <= 1) {
                 return Some(Self { word, likeness: Likeness::Misspelt });
             }
         }
@@ -149,20 +150,4 @@ fn could_judge(statement: &[Token]) -> bool {
     statement[0].is_any(&["SELECT", "WITH", "VALUES"])
         && !writes
         && !statement.iter().any(is_lock_function)
-}
-
-/// Whether at most one letter is added, left out, replaced or swapped with its neighbour.
-fn differs_by_a_slip(written: &str, meant: &str) -> bool {
-    let mut written = written.as_bytes();
-    let mut meant = meant.as_bytes();
-    while !written.is_empty() && written.first() == meant.first() {
-        written = &written[1..];
-        meant = &meant[1..];
-    }
-    while !written.is_empty() && written.last() == meant.last() {
-        written = &written[..written.len() - 1];
-        meant = &meant[..meant.len() - 1];
-    }
-    let is_swap = written.len() == 2 && written.iter().eq(meant.iter().rev());
-    is_swap || written.len() <= 1 && meant.len() <= 1
 }

@@ -7,6 +7,7 @@ use super::{
     mistake::{Mistake, Problem},
     value::Value,
 };
+use fencelab::text::with_unix_line_ends;
 use fencelab_sql_lexer::{Lexer, SkippedComment, UnclosedComment, Unreadable, plain};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -109,7 +110,7 @@ fn read_tokens(
     first_line: u32,
     keeps_all_comments: bool,
 ) -> (Vec<Token>, Vec<Mistake>) {
-    let characters: Vec<char> = text.replace("\r\n", "\n").replace('\r', "\n").chars().collect();
+    let characters: Vec<char> = with_unix_line_ends(text).chars().collect();
     let mut lexer = Lexer::new(dialect, &characters, first_line);
     let mut tokens = Vec::new();
     let mut mistakes = Vec::new();

@@ -2,9 +2,10 @@
 
 use crate::{
     check::report::Report,
-    content::{book::Book, hidden, prose::slips, toml_comments, toml_file::line_at},
+    content::{book::Book, hidden, prose::slips, toml_comments},
     problem::Problem,
 };
+use fencelab::text::LineIndex;
 use std::path::Path;
 use toml::de::DeTable;
 
@@ -27,7 +28,7 @@ fn warnings(file: &Path, source: &str) -> Vec<Problem> {
         for comment in hidden::comments(text) {
             let Some(slip) = slips::in_comment(comment.inside, comment.after) else { continue };
             let offset = start + typed_offset(&source[start..], &text[comment.start..]);
-            let line = line_at(source, offset);
+            let line = LineIndex::new(source).line_at(offset);
             found.push(slip.warning_if(true).at(format!("{}:{line}", file.display())));
         }
     });

@@ -122,8 +122,7 @@ fn linked(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Prob
     let (name, bytes) = read(link, root, DOWNLOAD_BYTES_MAX)?;
     let own = ending(&name);
     let kept = KEPT.split(' ').find(|it| *it == own);
-    let is_text = !bytes.contains(&0)
-        || fencelab::timeline::decode(&bytes).is_ok_and(|it| !it.contains('\0'));
+    let is_text = !bytes.contains(&0) || fencelab_decode::text(&bytes).is_ok();
     if RUN.split(' ').any(|it| it == own) || kept.is_none() && !is_text {
         return Err(Problem::new(bilingual!(
             zh: "“{name}”这类文件可能运行脚本或程序，不能发布：请压缩成.zip，或者存成PDF",

@@ -4,7 +4,8 @@ use crate::{
     content::{course, toml_file},
     problem::Problem,
 };
-use fencelab::timeline::{DecodeError, decode, limits::TEXT_BYTES_MAX};
+use fencelab::{text::with_unix_line_ends, timeline::limits::TEXT_BYTES_MAX};
+use fencelab_decode::{DecodeError, unicode_text};
 use fencelab_lesson::{Words, bilingual};
 use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};
@@ -88,7 +89,7 @@ impl Root {
             Problem::new(Words::of(|lang| error.message(lang))).at(format!(
                 "{}:{}",
                 file.display(),
-                error.line() + 1
+                error.line()
             ))
         })
     }
@@ -169,7 +170,7 @@ pub fn misspelled(missing: &Path) -> Option<Problem> {
 }
 
 fn decoded(bytes: &[u8]) -> Result<String, DecodeError> {
-    Ok(decode(bytes)?.replace("\r\n", "\n").replace('\r', "\n"))
+    Ok(with_unix_line_ends(&unicode_text(bytes)?))
 }
 
 /// Number of bytes kept of each hash: enough to tell versions of a file apart.
@@ -234,7 +235,7 @@ mod tests {
         ] {
             assert_eq!(decoded(bytes).as_deref(), Ok("a\nb\n"), "{bytes:?}");
         }
-        assert_eq!(decoded(b"a\ncaf\xe9\n").map_err(|it| it.line()), Err(1), "Latin-1");
+        assert_eq!(decoded(b"a\ncaf\xe9\n").map_err(|it| it.line()), Err(2), "Latin-1");
     }
 
     #[test]

@@ -1,7 +1,8 @@
 //! Finds the line of a problem in `lesson.toml`, so that an editor can jump to it.
 
 use crate::content::toml_file;
-use fencelab::timeline::decode;
+use fencelab::text::LineIndex;
+use fencelab_decode::unicode_text;
 use std::{cmp::Reverse, path::Path};
 use toml::de::{DeTable, DeValue};
 
@@ -16,7 +17,7 @@ pub fn of_timeline(file: &Path, name: &str) -> String {
 }
 
 fn labelled(file: &Path, path: &str, label: &str) -> String {
-    let text = std::fs::read(file).ok().and_then(|bytes| decode(&bytes).ok()).unwrap_or_default();
+    let text = unicode_text(&std::fs::read(file).unwrap_or_default()).unwrap_or_default();
     match line(&text, path) {
         Some(line) => format!("{}:{line} ({label})", file.display()),
         None => format!("{} ({label})", file.display()),
@@ -31,7 +32,7 @@ fn line(text: &str, path: &str) -> Option<usize> {
     let names: Vec<_> = path.split('/').collect();
 
     let offset = *follow(&document, &names).last()?;
-    Some(toml_file::line_at(text, offset))
+    Some(LineIndex::new(text).line_at(offset))
 }
 
 /// The offset of each name that exists, each inside the one before it.

@@ -1,6 +1,7 @@
 //! Parses a TOML file, and says what's wrong with it in an author's words.
 
 use crate::{content::toml_comments, problem::Problem};
+use fencelab::text::{LineIndex, half_width};
 use fencelab_lesson::{Words, bilingual};
 use serde::de::DeserializeOwned;
 use std::path::Path;
@@ -20,7 +21,7 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
     });
     contents.map_err(|error| {
         let start = error.span().map_or(0, |span| span.start);
-        let number = line_at(text, start);
+        let number = LineIndex::new(text).line_at(start);
         let line = text.lines().nth(number - 1).unwrap_or_default();
         let is_toml = DeTable::parse(text).is_ok();
         let Words { zh, en } = mistyped(line).filter(|_| !is_toml).unwrap_or_else(|| {
@@ -44,11 +45,6 @@ pub fn parse<T: DeserializeOwned>(file: &Path, text: &str) -> Result<T, Problem>
         let place = format!("{}:{number}", file.display());
         Problem::new(bilingual!(zh: "{zh}{shown}", en: "{en}{shown}")).at(place)
     })
-}
-
-/// The number of the line that has this offset, from 1.
-pub fn line_at(text: &str, offset: usize) -> usize {
-    text.get(..offset).unwrap_or_default().matches('\n').count() + 1
 }
 
 /// All values inside a table or an array: the outer ones first, and then in the order of the text.
@@ -75,8 +71,9 @@ fn children<'a>(value: &'a DeValue<'a>) -> Vec<&'a Spanned<DeValue<'a>>> {
 pub fn without_keys(text: &str, keys: &[&str]) -> String {
     let Ok(table) = DeTable::parse(text) else { return text.to_owned() };
     let values = keys.iter().filter_map(|&key| table.get_ref().get(key));
+    let index = LineIndex::new(text);
     let removed: Vec<_> = values
-        .flat_map(|value| line_at(text, value.span().start)..=line_at(text, value.span().end))
+        .flat_map(|value| index.line_at(value.span().start)..=index.line_at(value.span().end))
         .collect();
 
     let lines = (1..).zip(text.split_inclusive('\n'));
@@ -106,8 +103,9 @@ pub fn escapes(file: &Path, text: &str) -> Vec<Problem> {
             zh: "在\"…\"里面，\\t等是控制字符：反斜杠要写成\\\\",
             en: "between \"…\", `\\t` and the like are control characters: for a backslash, write `\\\\`",
         ));
-        line.contains('\\')
-            .then(|| problem.at(format!("{}:{}", file.display(), line_at(text, start))))
+        line.contains('\\').then(|| {
+            problem.at(format!("{}:{}", file.display(), LineIndex::new(text).line_at(start)))
+        })
     };
     found.into_iter().filter_map(warning).collect()
 }
@@ -161,12 +159,11 @@ fn mistyped(line: &str) -> Option<Words> {
 
 fn narrow(letter: char) -> Option<char> {
     match letter {
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xFEE0),
         '【' => Some('['),
         '】' => Some(']'),
         '。' => Some('.'),
         '、' => Some(','),
-        _ => None,
+        _ => Some(half_width(letter)).filter(|plain| *plain != letter),
     }
 }
 

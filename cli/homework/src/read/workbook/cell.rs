@@ -1,14 +1,15 @@
 //! A cell's value as text, so that ids keep their digits and dates their order.
 
-use crate::{read::encoding::unix, words::is_number};
+use crate::words::is_number;
 use calamine::{Data, ExcelDateTime};
+use fencelab::text::with_unix_line_ends;
 
 /// Excel keeps 15 digits of a number, and turns the others into zeros.
 const EXACT_DIGITS: usize = 15;
 
 pub fn cell_text(value: &Data, width: usize) -> String {
     match value {
-        Data::String(text) => unix(text),
+        Data::String(text) => with_unix_line_ends(text),
         Data::Int(_) | Data::Float(_) => number_text(value.to_string(), width),
         Data::DateTime(time) if time.is_datetime() => time_text(time),
         Data::Error(_) => String::new(),

@@ -13,7 +13,7 @@ use crate::content::{
     facts::{self, FACTS},
     hidden,
 };
-use fencelab::timeline::is_newline;
+use fencelab::{text::LineIndex, timeline::is_newline};
 use pulldown_cmark::{Event, Parser, Tag};
 use std::ops::Range;
 
@@ -82,7 +82,7 @@ pub fn restored(text: &str, prose: &Prose) -> String {
 pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
     let text = filled(text, &[]).replace(is_newline, "\n");
     let skipped = front_matter::length(&text, prose);
-    let first = text[..skipped].matches('\n').count() + 1;
+    let first = LineIndex::new(&text).line_at(skipped);
     let mut lines = Vec::new();
     let numbered: Vec<_> = (first..).zip(text[skipped..].split('\n').map(str::to_owned)).collect();
     let marked = containers::marked(&numbered, &mut prose.indented);
