@@ -16,7 +16,7 @@ impl Slider {
         let Some((earliest, latest)) = story.range_with_acquire_first(handle) else { return self };
         let (first, last) = self.limits.unwrap_or((earliest, latest));
         let limited = self.clone().within(Some((first.max(earliest), last.min(latest))));
-        // If the outcome changes only beyond the limits, a published figure needs its whole track.
+        // If the outcome changes only beyond the limits, the slider needs its whole track.
         if limited.flips.is_empty() && !self.flips.is_empty() { self } else { limited }
     }
 }

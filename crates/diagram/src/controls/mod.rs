@@ -1,5 +1,4 @@
-//! What a reader can drag or switch. [`pick_slider`] picks the slider for each kind of host, and [`Figure`] is the state of
-//! a figure's controls.
+//! What a reader can drag or switch. [`pick_slider`] picks the slider, and [`Figure`] is the state of a figure's controls.
 
 mod acquire_first;
 mod backup;
@@ -19,8 +18,9 @@ pub use element::{Mistake, element_setup, element_warnings};
 pub use figure::{Act, Figure, steps};
 pub use gesture::Gesture;
 pub use options::{FigureOptions, missing_name};
-pub use pick::{Host, pick_slider};
+pub use pick::pick_slider;
+pub(crate) use setup::with_room_for_change;
 pub use setup::{Fix, NOTHING, Setup, planned};
 pub use slider::{Slider, Still};
-pub use sweep::{has_changed_control, slider_matters, sweep};
+pub use sweep::{has_only_named_controls, slider_matters, sweep};
 pub use switch::{Setting, Switch};

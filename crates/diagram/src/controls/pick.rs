@@ -1,176 +1,164 @@
-//! Picks the number that a picture offers for dragging.
+//! Picks the time that a picture offers for dragging. Lessons, elements, frames, drawings and the lab all ask here.
 
-use super::Slider;
-use crate::story::{HandleId, StopId, Story, first_choice, is_one_run};
+use super::{Band, Slider, setup};
+use crate::story::{StopId, Story, is_one_run};
 use fencelab::{
-    edit::{
-        drag::{Handle, HandleKind},
-        flip::flips,
-        track::Track,
-    },
+    edit::drag::{Handle, HandleKind},
     sim::{Event, EventKind},
     time::Ms,
-    timeline::{
-        Drag,
-        ast::{Action, AskKind, ReadHow, Statement},
-    },
-    verdict::{Impact, Outcome},
+    timeline::ast::{Action, AskKind, ReadHow, Statement},
+    verdict::Impact,
 };
-use std::rc::Rc;
 
-/// Each handle takes dozens of runs to judge, so only this many are.
-const CANDIDATES_MAX: usize = 16;
+/// Each time takes dozens of runs to judge, so a story with more events has fewer of its times tried: this many,
+/// divided by its events.
+const SEARCH_BUDGET: usize = 6_000;
 
-/// Where a picture is shown. Each host has its own rule, because a published figure has to keep its slider.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Host {
-    /// A figure in a lesson, or in a frame.
-    Lesson,
-    /// The npm package's `<fencelab-timeline>`.
-    Element,
-    /// A lesson's figure whose text a reader has edited.
-    EditedFigure,
-    /// An SVG file from `draw`.
-    Drawing,
-    /// The lab, which computes the track itself, since it moves other lines along.
-    Lab,
-}
+/// Once a time is good enough, the search for a better one ends after this many.
+const COMPARED_MAX: usize = 16;
 
-/// The slider that a story gets in this host, if its author names none in the figure's settings.
+/// The slider of a story whose figure has no `handle`: the time that its text marks with `drag`, or else a time that
+/// changes the outcome. Nothing is selected if no time does.
 #[must_use]
-pub fn pick_slider(story: &Story, host: Host) -> Slider {
-    match host {
-        Host::Lesson | Host::Element if is_one_run(story.parsed.text()) => Slider::default(),
-        Host::Lesson => {
-            Slider::first_that_matters(story).or_fallback(story, Story::published_figure_handle)
+pub fn pick_slider(story: &Story) -> Slider {
+    if is_one_run(story.parsed.text()) {
+        return Slider::default();
+    }
+    if story.parsed.figure().drag.is_some() {
+        return marked(story).unwrap_or_default();
+    }
+
+    let slider = most_telling(story).unwrap_or_default();
+    if story.is_long() && slider.stop.is_some() {
+        // The search may have missed outcomes, so the track shows none.
+        return Slider::of(story, slider.stop).within(slider.limits);
+    }
+    slider
+}
+
+/// If the outcome changes only where the story stops making sense, the author must have meant the whole range.
+fn marked(story: &Story) -> Option<Slider> {
+    let id = story.marked_handle()?;
+    if !story.is_long() {
+        let limited = Slider::within_story(story, story.handle(id)?);
+        if limited.changes_outcome(story) {
+            return Some(limited);
         }
-        Host::Element => Slider::best(story).or_fallback(story, Story::published_figure_handle),
-        // A lesson's usual slider may tear a job from its `acquire`.
-        Host::EditedFigure => Slider::best(story),
-        Host::Drawing => Slider::best(story).or_fallback(story, Story::published_drawing_handle),
-        Host::Lab => Slider::without_track(story, story.most_useful_stop()),
+    }
+    Some(Slider::of(story, Some(StopId::Handle(id))))
+}
+
+/// How much a slider tells a reader. An earlier field outweighs all later ones.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+struct Merit {
+    /// The outcome changes near the story, so the axis needn't grow much.
+    is_near: bool,
+    /// See [`is_cause`].
+    is_cause: bool,
+    /// The text has the number already, so dragging adds nothing to the story.
+    is_written: bool,
+    /// See [`has_lesson`].
+    has_lesson: bool,
+    /// The number of different outcomes near the story.
+    outcomes: usize,
+}
+
+/// Compares the story's causes. If none of them changes the outcome, takes the first other time with a lesson.
+fn most_telling(story: &Story) -> Option<Slider> {
+    let tries = SEARCH_BUDGET / story.run.events.len().max(1);
+    let mut best = None;
+    let mut most = Merit::default();
+    for (place, (is_cause, handle)) in candidates(story).into_iter().take(tries).enumerate() {
+        let is_good_enough =
+            most.is_cause || most.has_lesson || most.is_written && !handle.is_written();
+        let is_worth_comparing = is_cause && place < COMPARED_MAX && !story.is_long();
+        if most.is_near && is_good_enough && !is_worth_comparing {
+            break;
+        }
+
+        let slider = Slider::within_story(story, handle);
+        if !reaches_other_outcome(story, handle, &slider) {
+            continue;
+        }
+        let merit = merit(story, handle, &slider, is_cause);
+        // A long story's axis doesn't grow for its slider.
+        let is_in_reach = merit.is_near || !story.is_long();
+        if is_in_reach && (best.is_none() || merit > most) {
+            most = merit;
+            best = Some(slider);
+        }
+    }
+    best
+}
+
+/// A drag moves in steps, so on a long axis it may skip a narrow band.
+fn reaches_other_outcome(story: &Story, handle: &Handle, slider: &Slider) -> bool {
+    let end = setup::end(story, slider);
+    let step = setup::step(end);
+    let has_stop = |band: &Band| {
+        let steps = band.from.minus(handle.anchor).0.div_ceil(step);
+        let stop = handle.anchor.plus(Ms(steps * step));
+        band.from == slider.first_position(handle)
+            || stop < band.until && stop <= setup::last_position(end)
+    };
+
+    let mut bands = slider.bands(story, slider.known);
+    bands.retain(|band| band.contains(handle.at) || has_stop(band));
+    bands.windows(2).any(|pair| pair[0].kind() != pair[1].kind())
+}
+
+fn merit(story: &Story, handle: &Handle, slider: &Slider, is_cause: bool) -> Merit {
+    let end = story.story_end().max(handle.at);
+    let far = if story.is_long() { end } else { end.plus(end) };
+    let near = slider.outcomes(story).into_iter().filter(|(from, _)| *from < far);
+    let mut kinds: Vec<&str> = near.map(|(_, kind)| kind).collect();
+    kinds.sort_unstable();
+    kinds.dedup();
+
+    Merit {
+        is_near: kinds.len() > 1,
+        is_cause,
+        is_written: handle.is_written(),
+        has_lesson: has_lesson(story, handle, &slider.bands(story, far)),
+        outcomes: kinds.len(),
     }
 }
 
-impl Slider {
-    /// The number that the text marks with `drag`, or else the one whose track has the most different outcomes.
-    /// Nothing is selected if that number, or every number, would show a reader nothing.
-    pub(crate) fn best(story: &Story) -> Self {
-        let marked = story.marked_handle();
-        // Flip points aren't computed for a long timeline, and say nothing about goals.
-        if story.is_long() || story.has_goals() {
-            let matters = |handle: &Handle| {
-                story.is_long() || Track::of(&story.parsed, &story.run, handle).is_worth_dragging()
-            };
-            return marked
-                .filter(|id| story.handle(*id).is_some_and(matters))
-                .map_or_else(Self::default, |id| Self::of(story, Some(StopId::Handle(id))));
-        }
-        let handles = match story.parsed.figure().drag {
-            None => {
-                candidates(story).into_iter().filter(|handle| is_cause(story, handle)).collect()
-            }
-            Some(Drag::Nothing) => Vec::new(),
-            Some(_) => marked.and_then(|id| story.handle(id)).into_iter().collect(),
-        };
-        let (mut best, mut most) = (Self::default(), 0);
-        for handle in handles.into_iter().take(CANDIDATES_MAX) {
-            let track = Track::of(&story.parsed, &story.run, handle);
-            // A flip point this late is off the axis, so it counts only for a number that the author has marked.
-            let far = Ms(story.story_end().max(handle.at).0.saturating_mul(2));
-            let mut in_view = track.clone();
-            in_view.flips.retain(|flip| marked.is_some() || flip.at < far);
-            let count = outcome_count(&in_view);
-            let is_wanted = marked.is_some() || has_lesson(story, handle, &in_view);
-            if count > most && is_wanted && in_view.is_worth_dragging() {
-                (best, most) = (Self::on_track(story, handle, track), count);
-            }
-        }
-        best
+/// Every time of the story, and whether it's a cause. Causes come first, and times that aren't written yet come last.
+fn candidates(story: &Story) -> Vec<(bool, &Handle)> {
+    if story.run.events.len() > SEARCH_BUDGET {
+        return Vec::new();
     }
+    let mut all: Vec<_> =
+        story.handles.iter().map(|handle| (is_cause(story, handle), handle)).collect();
+    all.sort_by_key(|(is_cause, handle)| (!is_cause, !handle.is_written(), rank(story, handle)));
+    all
+}
 
-    /// The first number that changes the outcome, unless the text says what's dragged. Lessons choose this way, since a
-    /// published figure keeps its slider.
-    fn first_that_matters(story: &Story) -> Self {
-        if story.parsed.figure().drag.is_some() || story.has_goals() {
-            return Self::best(story);
-        }
-        let stops =
-            candidates(story).into_iter().map(|handle| StopId::Handle(HandleId::of(handle)));
-        let mut choices = stops.map(|stop| Self::of(story, Some(stop)));
-        choices.find(|slider| !slider.flips.is_empty()).unwrap_or_default()
-    }
-
-    /// This slider or, if nothing is selected, a slider that isn't worth dragging: the one that the text marks with
-    /// `drag`, or else the `published` one, which other people's pages may describe.
-    fn or_fallback(self, story: &Story, published: fn(&Story) -> Option<HandleId>) -> Self {
-        if self.handle().is_some() {
-            return self;
-        }
-        let handle = match story.parsed.figure().drag {
-            Some(_) => story.marked_handle(),
-            None => published(story),
-        };
-        let Some(handle) = handle else { return self };
-        Self { is_fallback: true, ..Self::of(story, Some(StopId::Handle(handle))) }
-    }
-
-    fn on_track(story: &Story, handle: &Handle, track: Track) -> Self {
-        let mut slider = Self {
-            stop: Some(StopId::Handle(HandleId::of(handle))),
-            flips: Rc::new(track.flips),
-            known: track.last.plus(Ms(1)),
-            followers: track.followers,
-            limits: Some((track.first, track.last)),
-            ..Self::default()
-        };
-        let parsed = &story.parsed;
-        let edited = |value| slider.followers.edit(parsed, handle, value).apply(parsed.text());
-        slider.fruitless = slider.find_fruitless(story, handle, &edited);
-        slider
+/// A lease that keeps its lock stuck comes first, then a pause, and then whatever else takes time.
+fn rank(story: &Story, handle: &Handle) -> (u8, u32) {
+    match handle.kind {
+        HandleKind::LeaseEnd if story.headline.has_outage() => (0, 0),
+        HandleKind::PauseEnd => (0, handle.line),
+        HandleKind::JobEnd => (1, handle.line),
+        HandleKind::Delay if !handle.is_written() => (5, handle.line),
+        HandleKind::Delay | HandleKind::ReplyDelay | HandleKind::Copy => (2, handle.line),
+        // The last line's time decides most often.
+        HandleKind::Start => (3, u32::MAX - handle.line),
+        HandleKind::Gap
+        | HandleKind::LeaseEnd
+        | HandleKind::LockDelay
+        | HandleKind::StoreGap
+        | HandleKind::Forward => (4, handle.line),
     }
 }
 
-impl Story {
-    /// The number that an editor selects at first: the marked one, or else the one that's most worth dragging.
-    fn most_useful_stop(&self) -> Option<StopId> {
-        let lease = self.handles.iter().find(|handle| handle.kind == HandleKind::LeaseEnd);
-        let stuck_lease = lease.filter(|_| self.headline.has_outage()).map(HandleId::of);
-        let handle = self.marked_handle().or(stuck_lease).or_else(|| {
-            let best = Slider::best(self);
-            let matters = best.flips.iter().any(|flip| flip.before.impact() != flip.after.impact());
-            best.handle().filter(|_| matters)
-        });
-        // If no number changes the ending, a length says more about the story than a step's start.
-        let written =
-            candidates(self).into_iter().min_by_key(|handle| handle.kind == HandleKind::Start);
-        handle
-            .or(written.map(HandleId::of))
-            .map(StopId::Handle)
-            .or_else(|| first_choice(&self.stops))
-    }
-
-    /// The slider of a figure in release 64b823dc: the first number that changes the outcome while no other line moves.
-    pub(super) fn published_figure_handle(&self) -> Option<HandleId> {
-        if self.is_long() || self.has_goals() {
-            return None;
-        }
-        let changes_outcome = |handle: &&Handle| !flips(&self.parsed, &self.run, handle).is_empty();
-        candidates(self).into_iter().find(changes_outcome).map(HandleId::of)
-    }
-
-    /// The slider of `draw` in release 64b823dc: the default selection, whatever it changes.
-    pub(super) fn published_drawing_handle(&self) -> Option<HandleId> {
-        match first_choice(&self.stops)? {
-            StopId::Handle(id) => Some(id),
-            StopId::Event(_) => None,
-        }
-    }
-}
-
-/// Whether the story is about this number: how long something takes, when a fault happens, when the step happens that
-/// the headline blames, or a lease whose end gets in the way. To move anything else only tells another story.
+/// Whether the story is about this time: how long something takes, when a fault happens, when the step happens that
+/// the headline blames, or a lease whose end gets in the way. To move anything else tells another story.
 fn is_cause(story: &Story, handle: &Handle) -> bool {
+    if !handle.is_written() {
+        return false;
+    }
     match (handle.kind, statement(story, handle)) {
         (HandleKind::Start, Some(Statement::Do(_, Action::Ask(ask))))
             if ask.kind == AskKind::Acquire =>
@@ -187,6 +175,7 @@ fn is_cause(story: &Story, handle: &Handle) -> bool {
             let blamed = story.headline.events.last();
             blamed.is_some_and(|event| story.line_of(*event) == Some(handle.line))
         }
+        (HandleKind::LeaseEnd, _) if story.headline.has_outage() => true,
         (HandleKind::LeaseEnd, _) => {
             let expires = |event: &Event| matches!(event.kind, EventKind::LeaseExpired { .. });
             let mut events = story.run.events.iter().take(story.seen_at(story.story_end()));
@@ -202,45 +191,16 @@ fn is_cause(story: &Story, handle: &Handle) -> bool {
 }
 
 /// A reader drags in order to find out when all goes well. When a fault happens matters only if it can cause trouble.
-fn has_lesson(story: &Story, handle: &Handle, track: &Track) -> bool {
-    let outcomes = track.flips.iter().flat_map(|flip| [flip.before, flip.after]);
-    let (bad, good): (Vec<Outcome>, Vec<Outcome>) =
-        outcomes.partition(|outcome| matches!(outcome.impact(), Impact::Risk | Impact::Harm));
+fn has_lesson(story: &Story, handle: &Handle, bands: &[Band]) -> bool {
+    let is_bad = |band: &Band| matches!(band.impact(), Impact::Risk | Impact::Harm);
     let is_time_of_fault = handle.kind == HandleKind::Start
         && !matches!(statement(story, handle), Some(Statement::Do(..)));
-    let is_harmless_fault = is_time_of_fault && bad.is_empty();
-    !good.is_empty() && !is_harmless_fault
+    let is_harmless_fault = is_time_of_fault && !bands.iter().any(is_bad);
+    let changes_impact = bands.windows(2).any(|pair| pair[0].impact() != pair[1].impact());
+    changes_impact && !bands.iter().all(is_bad) && !is_harmless_fault
 }
 
 fn statement<'p>(story: &'p Story, handle: &Handle) -> Option<&'p Statement> {
     let line = story.timeline().lines.iter().find(|line| line.number == handle.line);
     line.map(|line| &line.statement)
-}
-
-fn outcome_count(track: &Track) -> usize {
-    let outcomes = track.flips.iter().flat_map(|flip| [flip.before, flip.after]);
-    let mut words: Vec<&str> = outcomes.map(|outcome| outcome.as_text()).collect();
-    words.sort_unstable();
-    words.dedup();
-    words.len()
-}
-
-/// A number that isn't written yet is for those who build timelines.
-fn candidates(story: &Story) -> Vec<&Handle> {
-    let mut written: Vec<&Handle> =
-        story.handles.iter().filter(|handle| handle.is_written()).collect();
-    written.sort_by_key(|handle| rank(handle));
-    written
-}
-
-/// A pause comes first, and then whatever else takes time.
-fn rank(handle: &Handle) -> (u8, u32) {
-    match handle.kind {
-        HandleKind::PauseEnd => (0, handle.line),
-        HandleKind::JobEnd => (1, handle.line),
-        HandleKind::Delay | HandleKind::ReplyDelay | HandleKind::Copy => (2, handle.line),
-        // The last line's time decides most often.
-        HandleKind::Start => (3, u32::MAX - handle.line),
-        _ => (4, handle.line),
-    }
 }

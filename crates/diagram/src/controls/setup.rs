@@ -1,17 +1,13 @@
 //! What a figure lets its readers change: one number, and one switch.
 
-use super::{
-    Slider,
-    pick::{Host, pick_slider},
-    switch::switch,
-};
+use super::{Slider, pick_slider, switch::switch};
 use crate::story::{HandleId, Reveal, StopId, Story};
 use fencelab::{
     Run, edit::drag::HandleKind, ids::StoreId, sim::EventId, store::Policy, time::Ms,
     timeline::parse_as_typed,
 };
 use serde::{Deserialize, Serialize};
-use std::{ops::Not, rc::Rc};
+use std::rc::Rc;
 
 /// What the author of a lesson chose. What is left out is found from the timeline. Its JSON is part of a page's data.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
@@ -19,12 +15,9 @@ use std::{ops::Not, rc::Rc};
 pub struct Setup {
     /// The number to drag.
     pub handle: Option<HandleId>,
-    /// Its first and last position, if we chose it, and beyond those the story would make no sense.
-    #[serde(skip)]
+    /// Its first and last position, if beyond those the story would make no sense. An author's `handle` has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub limits: Option<(Ms, Ms)>,
-    /// Whether that number is shown although it isn't worth dragging.
-    #[serde(rename = "fallback")]
-    pub is_fallback: bool,
     /// The store with the switch.
     pub store: Option<StoreId>,
     /// The policies to choose from. Empty for none.
@@ -44,9 +37,6 @@ pub struct Setup {
     /// Whether it's on somebody else's page, which has no lab and no explorer.
     #[serde(skip)]
     pub is_standalone: bool,
-    /// Whether it illustrates the answer of a question or of the explorer. No page describes the buttons of such a figure.
-    #[serde(rename = "example", skip_serializing_if = "Not::not")]
-    pub is_example: bool,
     /// Whether its page hides the outcome, so that students find it out.
     #[serde(rename = "untold", skip_serializing)]
     pub hides_outcome: bool,
@@ -61,6 +51,15 @@ pub struct Setup {
     /// What each step says. A figure that nobody can change does without.
     #[serde(skip)]
     pub step_texts: Vec<String>,
+}
+
+impl Setup {
+    /// Whether we choose the slider's time or its range. Another release may have chosen otherwise, so what a reader
+    /// finds by dragging mustn't stop an author's build.
+    #[must_use]
+    pub fn has_picked_slider(&self) -> bool {
+        self.handle.is_none() || self.limits.is_some()
+    }
 }
 
 /// Policies as a timeline spells them. If one is unknown, the figure chooses its own.
@@ -105,12 +104,9 @@ pub fn planned(text: &str, setup: Setup) -> Setup {
     let switch = switch(&story, &slider, &setup);
     let store = switch.as_ref().map(|switch| switch.store);
     let accepts = switch.map_or_else(Vec::new, |switch| switch.policies);
-    // A lesson's page doesn't pass them on, and its check warns of a denied client that writes.
-    let limits = slider.limits.filter(|_| setup.is_standalone);
     Setup {
         handle: slider.handle().or(Some(NOTHING)),
-        limits,
-        is_fallback: slider.is_fallback,
+        limits: slider.limits,
         store,
         accepts: Some(accepts),
         ..setup
@@ -120,11 +116,9 @@ pub fn planned(text: &str, setup: Setup) -> Setup {
 /// The number to drag, with the values at which the outcome changes: the author's, or else one that the timeline suggests.
 pub fn slider(story: &Story, setup: &Setup) -> Slider {
     if setup.handle.is_some() {
-        let named = chosen(story, setup.handle).within(setup.limits);
-        return Slider { is_fallback: setup.is_fallback, ..named };
+        return chosen(story, setup.handle).within(setup.limits);
     }
-
-    pick_slider(story, if setup.is_standalone { Host::Element } else { Host::Lesson })
+    pick_slider(story)
 }
 
 /// The same for this handle, if there is one.
@@ -161,7 +155,31 @@ pub fn end(story: &Story, slider: &Slider) -> Ms {
     let story_end = story_end.max(handle.map(|handle| handle.at)).unwrap_or(Ms::ZERO).max(least);
     // There's room to drag well beyond the last change, but not far beyond the run.
     let wanted = with_room(story_end, 32).max(with_room(last_flip, 60));
-    wanted.min(with_room(busy_end.max(last_flip), 26))
+    let end = wanted.min(with_room(busy_end.max(last_flip), 26));
+    // An author's `handle` has no limits, and its axis doesn't grow: the lesson was checked only for this one.
+    if slider.limits.is_some() { with_room_for_change(story, slider, end) } else { end }
+}
+
+/// The end of an axis on which the slider's handle fits, and reaches a second outcome.
+pub fn with_room_for_change(story: &Story, slider: &Slider, end: Ms) -> Ms {
+    let Some(handle) = slider.handle().and_then(|id| story.handle(id)) else { return end };
+    let Some(&(change, _)) = slider.outcomes(story).get(1) else { return end };
+    let needed = change.max(handle.at);
+    if with_room(needed, 20) <= end { end } else { end.max(with_room(needed, 26)) }
+}
+
+/// How far a handle goes on an axis with this end: what happens there has room for its words.
+pub fn last_position(end: Ms) -> Ms {
+    end.minus(Ms(end.0 / 7))
+}
+
+/// The step of dragging on an axis with this end: about a pixel, in a length that people say.
+pub fn step(end: Ms) -> u32 {
+    const STEPS: [u32; 5] = [100, 500, 1_000, 10_000, 60_000];
+    if end < Ms(2_000) {
+        return if end < Ms(200) { 1 } else { 10 };
+    }
+    STEPS.into_iter().find(|step| end.0 / step <= 600).unwrap_or(60_000)
 }
 
 fn with_room(time: Ms, percent: u32) -> Ms {

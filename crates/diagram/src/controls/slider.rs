@@ -7,6 +7,7 @@ use fencelab::{
         drag::{Followers, Handle},
         flip::{Flip, flips_with},
         reschedule::Rescheduler,
+        track::Track,
     },
     program::Document,
     run::without_expectations,
@@ -31,8 +32,6 @@ pub struct Slider {
     pub followers: Followers,
     /// Its first and last position, if beyond those the story would make no sense.
     pub limits: Option<(Ms, Ms)>,
-    /// Whether it's selected although it isn't worth dragging: its author has marked it, or a release has shown it.
-    pub is_fallback: bool,
 }
 
 impl Slider {
@@ -63,6 +62,28 @@ impl Slider {
         slider
     }
 
+    /// Selects a handle, with the part of its track on which the story still makes sense.
+    pub(super) fn within_story(story: &Story, handle: &Handle) -> Self {
+        let Story { parsed, run, .. } = story;
+        let track = Track::of(parsed, run, handle);
+        let mut slider = Self {
+            stop: Some(StopId::Handle(HandleId::of(handle))),
+            known: track.last.plus(Ms(1)),
+            followers: track.followers,
+            limits: Some((track.first, track.last)),
+            ..Self::default()
+        };
+
+        let edited = |value| slider.followers.edit(parsed, handle, value).apply(parsed.text());
+        if story.has_goals() {
+            slider.headlines = Rc::new(headlines(parsed, run, handle, &edited));
+        } else {
+            slider.flips = Rc::new(track.flips);
+        }
+        slider.fruitless = slider.find_fruitless(story, handle, &edited);
+        slider.keeping_backup_order(story).keeping_acquire_first(story)
+    }
+
     /// Selects a handle, with the track of an editor, in which all that depends on a number moves with it.
     #[must_use]
     pub fn rescheduled(story: &Story, handle: &Handle, rescheduler: &Rescheduler) -> Self {
@@ -75,7 +96,7 @@ impl Slider {
     }
 
     /// An outcome doesn't say whether anybody writes, so this runs both ends of each band on which a client gives up.
-    pub(super) fn find_fruitless(
+    fn find_fruitless(
         &self,
         story: &Story,
         handle: &Handle,
@@ -116,6 +137,24 @@ impl Slider {
         }
         bands.retain(|band| band.from < band.until);
         bands
+    }
+
+    /// The kinds of outcome that dragging passes through, each with its first position. Empty if they aren't known.
+    pub(super) fn outcomes(&self, story: &Story) -> Vec<(Ms, &'static str)> {
+        let bands = self.bands(story, self.known);
+        let mut outcomes: Vec<_> = bands.iter().map(|band| (band.from, band.kind())).collect();
+        outcomes.dedup_by_key(|(_, kind)| *kind);
+        outcomes
+    }
+
+    /// Whether dragging is known to change the outcome.
+    pub(crate) fn changes_outcome(&self, story: &Story) -> bool {
+        self.outcomes(story).len() > 1
+    }
+
+    /// Whether its time is the one that the text marks with `drag`.
+    pub(crate) fn is_marked(&self, story: &Story) -> bool {
+        self.handle().is_some_and(|id| story.marked_handle() == Some(id))
     }
 
     /// Where the track of its handle begins.

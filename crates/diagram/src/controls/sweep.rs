@@ -1,6 +1,7 @@
 //! Every state that a reader can bring a figure into, for the check of lessons.
 
-use super::{Act, Figure, Gesture, Setting, Setup, switch::preferred};
+use super::{Act, Figure, Gesture, Setting, Setup};
+use crate::story::is_one_run;
 use fencelab::{Run, time::Ms};
 use std::rc::Rc;
 
@@ -26,18 +27,21 @@ pub fn slider_matters(text: &str, setup: Setup) -> bool {
     })
 }
 
-/// Whether the author's choices give the figure a control that release 334499e7 left out, or a slider that went past
-/// a backup, a restore or an `acquire` in earlier releases.
+/// Whether the author's choices alone decide what a reader can reach: they name the slider and each button, and we
+/// neither shorten that slider nor add a control.
 #[must_use]
-pub fn has_changed_control(text: &str, chosen: &Setup) -> bool {
+pub fn has_only_named_controls(text: &str, chosen: &Setup) -> bool {
+    let (Some(_), Some(rules)) = (chosen.handle, &chosen.accepts) else { return false };
     let figure = Figure::new(text, Rc::new(chosen.clone()));
-    let solution_has_drag = chosen.fix.as_ref().is_some_and(|fix| fix.has_own_slider);
-    let has_fallback_buttons = figure.switch != preferred(&figure.story, &figure.slider, chosen);
     let has_shorter_track = figure.handle().is_some_and(|handle| {
         figure.story.backup_limits(handle).is_some()
             || figure.story.range_with_acquire_first(handle).is_some()
     });
-    figure.slider.is_fallback || solution_has_drag || has_fallback_buttons || has_shorter_track
+    let has_plain_buttons = figure.switch.as_ref().is_none_or(|switch| {
+        switch.policies == *rules && rules.len() > 1 && chosen.fix.is_none() && !is_one_run(text)
+    });
+    let solution_has_drag = chosen.fix.as_ref().is_some_and(|fix| fix.has_own_slider);
+    has_plain_buttons && !has_shorter_track && !solution_has_drag
 }
 
 /// The figure as it starts, and in each other position of its switch.

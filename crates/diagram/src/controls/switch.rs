@@ -1,12 +1,11 @@
 //! Chooses the store whose rule a reader can change, and the rules on its buttons.
 
 use super::{Setup, Slider, setup::chosen};
-use crate::story::{HandleId, Story, is_one_run};
+use crate::story::{Story, is_one_run};
 use fencelab::{
-    edit::flip::{Flip, flips},
     ids::StoreId,
     store::Policy,
-    timeline::{Drag, parse_as_typed, set_policy},
+    timeline::{parse_as_typed, set_policy},
     verdict::Impact,
 };
 use std::rc::Rc;
@@ -36,58 +35,22 @@ pub enum Setting {
     Fixed(bool),
 }
 
-/// The buttons of a figure with this slider.
+/// The buttons of a figure with this slider: those that its author names, or else those of the first store whose check
+/// changes the outcome.
 pub fn switch(story: &Story, slider: &Slider, setup: &Setup) -> Option<Switch> {
-    preferred(story, slider, setup).or_else(|| fallback(story, slider, setup))
-}
-
-/// The author's rules for a store that has one of them, or else the first check that changes an outcome.
-pub fn preferred(story: &Story, slider: &Slider, setup: &Setup) -> Option<Switch> {
-    if !may_suggest(story, setup) {
-        return None;
-    }
-    if let Some(rules) = &setup.accepts {
-        let (store, _) = stores(story, setup)
-            .find(|(_, now)| rules.contains(now) && rules.iter().any(|rule| rule != now))?;
-        return Some(Switch { store, policies: rules.clone() });
-    }
-
-    // A slider that isn't worth dragging mustn't move published buttons to another store.
-    let dragged = if slider.is_fallback { &Slider::default() } else { slider };
-    stores(story, setup).find_map(|(store, now)| {
-        // Only an element gets another check than the tokens': a lesson's figure keeps its published buttons.
-        if setup.is_standalone && now == Policy::Any {
-            let has_tokens = has_tokens_to_check(story);
-            if let Some(helpful) = helpful_check(story, store) {
-                let mut switch = toggle(store, now);
-                switch.policies.retain(|policy| *policy == now || has_tokens);
-                switch.policies.push(helpful);
-                return Some(switch);
-            }
-            if !has_tokens {
-                return None;
-            }
-        }
-
-        let other = with_policy(story, store, opposite(now))?;
-        let other_dragged = chosen(&other, dragged.handle()).within(dragged.limits);
-        let matters = course(story, &dragged.flips) != course(&other, &other_dragged.flips);
-        matters.then(|| toggle(store, now))
-    })
-}
-
-/// Buttons that may change nothing. They're shown because their author has named them, or a release has shown them.
-fn fallback(story: &Story, slider: &Slider, setup: &Setup) -> Option<Switch> {
     if let Some(rules) = &setup.accepts {
         return named(story, setup, rules);
     }
-    if setup.is_example || !may_suggest(story, setup) {
+    // A figure with a solution has its switch already, and one run of a program only plays.
+    if setup.fix.is_some() || is_one_run(story.parsed.text()) {
         return None;
     }
-    if setup.store.is_some() {
-        return stores(story, setup).next().map(|(store, now)| toggle(store, now));
-    }
-    published(story, slider, setup)
+
+    stores(story, setup).find_map(|(store, now)| {
+        let suggested = suggested(story, slider, store, now);
+        let is_named = setup.store.is_some();
+        suggested.or_else(|| is_named.then(|| toggle(store, now)))
+    })
 }
 
 /// The author's rules. The store's own is added if it's missing, so that a reader can go back to it.
@@ -105,32 +68,25 @@ fn named(story: &Story, setup: &Setup, rules: &[Policy]) -> Option<Switch> {
     Some(Switch { store, policies })
 }
 
-/// The buttons that release 64b823dc chose. `tests/compat/64b823dc/controls.json` has examples.
-fn published(story: &Story, slider: &Slider, setup: &Setup) -> Option<Switch> {
-    let drag = story.parsed.figure().drag;
-    // That release couldn't read such a text.
-    if drag == Some(Drag::Nothing) {
-        return None;
+/// Buttons for this store, if they change the outcome at some position of the slider.
+fn suggested(story: &Story, slider: &Slider, store: StoreId, now: Policy) -> Option<Switch> {
+    if now == Policy::Any {
+        let has_tokens = has_tokens_to_check(story);
+        if let Some(helpful) = helpful_check(story, store) {
+            let mut switch = toggle(store, now);
+            switch.policies.retain(|policy| *policy == now || has_tokens);
+            switch.policies.push(helpful);
+            return Some(switch);
+        }
+        if !has_tokens {
+            return None;
+        }
     }
-    let is_automatic = setup.handle.is_none() && drag.is_none();
-    let handle = match slider.handle() {
-        Some(_) if is_automatic && !slider.is_fallback => story.published_figure_handle(),
-        same => same,
-    };
 
-    let outcomes = course_without_followers(story, handle);
-    stores(story, setup).find_map(|(store, now)| {
-        let other = with_policy(story, store, opposite(now))?;
-        // Even without a slider, that release dragged some number under the other rule.
-        let dragged = handle.filter(|id| other.handle(*id).is_some());
-        let dragged = dragged.or_else(|| other.published_drawing_handle());
-        (outcomes != course_without_followers(&other, dragged)).then(|| toggle(store, now))
-    })
-}
-
-/// A figure with a solution has its switch already, and one run of a program only plays.
-fn may_suggest(story: &Story, setup: &Setup) -> bool {
-    setup.fix.is_none() && !is_one_run(story.parsed.text())
+    let other = with_policy(story, store, opposite(now))?;
+    let other_slider = chosen(&other, slider.handle()).within(slider.limits);
+    let matters = course(story, slider) != course(&other, &other_slider);
+    matters.then(|| toggle(store, now))
 }
 
 /// The stores that may get the buttons, each with the rule that it has.
@@ -161,9 +117,9 @@ fn with_policy(story: &Story, store: StoreId, policy: Policy) -> Option<Story> {
 fn helpful_check(story: &Story, store: StoreId) -> Option<Policy> {
     let prevents_harm = |policy: Policy| {
         let checked = with_policy(story, store, policy);
-        checked.is_some_and(|checked| checked.run.outcome.impact() != Impact::Harm)
+        checked.is_some_and(|checked| checked.headline.impact() != Impact::Harm)
     };
-    if story.run.outcome.impact() != Impact::Harm
+    if story.headline.impact() != Impact::Harm
         || has_tokens_to_check(story) && prevents_harm(Policy::GreaterOrEqual)
     {
         return None;
@@ -178,19 +134,8 @@ fn has_tokens_to_check(story: &Story) -> bool {
     story.run.messages.iter().any(|message| message.request.token.is_some())
 }
 
-/// The outcomes that dragging passes through.
-fn course(story: &Story, flips: &[Flip]) -> Vec<&'static str> {
-    let first = flips.first().map_or(story.run.outcome, |flip| flip.before);
-    let rest = flips.iter().map(|flip| flip.after);
-    std::iter::once(first).chain(rest).map(|outcome| outcome.as_text()).collect()
-}
-
-/// The outcomes that dragging passes through if no other line moves along.
-fn course_without_followers(story: &Story, handle: Option<HandleId>) -> Vec<&'static str> {
-    match handle.and_then(|id| story.handle(id)) {
-        Some(handle) if !story.is_long() && !story.has_goals() => {
-            course(story, &flips(&story.parsed, &story.run, handle))
-        }
-        _ => course(story, &[]),
-    }
+/// The story's outcome as written, and then those that dragging passes through.
+fn course(story: &Story, slider: &Slider) -> Vec<&'static str> {
+    let dragged = slider.outcomes(story).into_iter().map(|(_, kind)| kind);
+    std::iter::once(story.headline.as_text()).chain(dragged).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::{Canvas, shape::Shape};
 use crate::{
-    controls::{Host, Slider, pick_slider},
+    controls::{Slider, pick_slider, with_room_for_change},
     layout::{Layout, View},
     story::{Reveal, Story},
 };
@@ -13,9 +13,12 @@ use fencelab::{program::Document, time::Ms, wording::Lang};
 pub fn drawing(text: &str, lang: Lang, width: u32, has_slider: bool) -> Shape {
     let story = &Story::of_document(&Document::parse(text));
     let view = View { all: true, ..View::whole(f64::from(width)) };
-    let slider = if has_slider { pick_slider(story, Host::Drawing) } else { Slider::default() };
+    let slider = if has_slider { pick_slider(story) } else { Slider::default() };
     let layout = match slider.handle() {
-        Some(_) => Layout::new(&story.parsed, &story.run, view, story.axis_end()),
+        Some(_) => {
+            let end = with_room_for_change(story, &slider, story.axis_end());
+            Layout::new(&story.parsed, &story.run, view, end)
+        }
         None => Layout::new(&story.parsed, &story.run, view, still_end(story)).without_track(),
     };
     let mut canvas = Canvas::new(story, &slider, &layout, lang, Reveal::All);

@@ -1,7 +1,7 @@
 //! Anybody's story is drawn truthfully, at any width.
 
 use crate::{
-    controls::Slider,
+    controls::{Slider, pick_slider},
     layout::{Axis, Layout},
     paint::{Canvas, view},
     story::{Reveal, Story},
@@ -69,35 +69,11 @@ fn a_write_that_bypasses_a_gateway_says_so() {
 }
 
 #[test]
-fn the_slider_is_the_authors_or_else_has_the_most_outcomes() {
-    let kind = |text: &str| {
-        Slider::best(&Story::with_names(text, &[])).handle().map(|id| (id.kind, id.line))
-    };
-    let late = case("write-at-end-of-pause");
-    assert_eq!(kind(&late), Some((HandleKind::PauseEnd, 4)));
-    assert_eq!(
-        kind(&late.replace("lease 10s", "lease 10s drag")),
-        None,
-        "each lease loses the write"
-    );
-    assert_eq!(kind(&late.replace("13s ", "13s drag")), Some((HandleKind::Start, 7)));
-    assert_eq!(kind(&format!("{late}\ndrag nothing")), None);
-    assert_eq!(kind("store S\n1s A write \"a\"\n2s A pause 5s"), None);
-}
-
-#[test]
 fn a_write_at_the_end_of_a_job_moves_with_that_end() {
     let slow = "lock L lease 45s\nstore S\n0s A acquire\n2s A work 55s\n46s B acquire\n50s B write \"b\"\n57s A write \"a\"";
-    let slider = Slider::best(&Story::with_names(slow, &[]));
+    let slider = pick_slider(&Story::with_names(slow, &[]));
     assert_eq!(slider.handle().map(|id| id.kind), Some(HandleKind::JobEnd));
     assert!(words(&figure(slow, PHONE, Lang::En)).contains(&"job, 55s"));
-}
-
-#[test]
-fn a_step_that_is_not_to_blame_gets_no_slider() {
-    let fine = "lock L\nstore S\n0s A acquire\n1s A write \"a\"";
-    let fine = Story::with_names(fine, &[]);
-    assert_ne!(Slider::best(&fine).handle().map(|id| id.kind), Some(HandleKind::Start));
 }
 
 #[test]
@@ -141,41 +117,9 @@ fn a_row_of_denials_has_one_label_with_their_count() {
 }
 
 #[test]
-fn a_fault_that_never_causes_trouble_gets_no_slider() {
-    let careful = "lock L\nstore S\n0s A acquire\n2s L revoke\n3s A check then write \"a\"";
-    assert_eq!(Slider::best(&Story::with_names(careful, &[])).handle(), None);
-}
-
-#[test]
-fn a_lease_gets_no_slider_if_a_fault_has_ended_it() {
-    let slow = "lock L lease 10s\n0s A acquire\n1s A work 14s task t\n11s B acquire\n11s B work 5s task t while held";
-    let kind = |text: &str| Slider::best(&Story::with_names(text, &[])).handle().map(|id| id.kind);
-    assert_eq!(kind(slow), Some(HandleKind::LeaseEnd));
-    assert_ne!(
-        kind(&slow.replace("11s B acquire", "8s L clock +1s\n11s B acquire")),
-        Some(HandleKind::LeaseEnd)
-    );
-}
-
-#[test]
-fn the_time_of_a_read_from_a_cache_gets_no_slider() {
-    let stale = "lock L\nstore S\n0s A acquire\n1s A write \"a\"\n19s B acquire\n20s B write \"b\"\n21s A read from cache";
-    let chosen = Slider::best(&Story::with_names(stale, &[])).handle();
-    assert_ne!(chosen.map(|handle| handle.line), Some(6));
-}
-
-#[test]
-fn a_crash_that_leaves_the_lock_stuck_is_harmless_at_no_time() {
-    let stuck = "lock L lease forever\nstore S\n0s A acquire\n9s A write \"a\"\n55s A crash\n21m B acquire\n22m C acquire";
-    for text in [stuck, &stuck.replace("55s", "55s drag")] {
-        assert_eq!(Slider::best(&Story::with_names(text, &[])).handle(), None);
-    }
-}
-
-#[test]
 fn a_write_at_the_end_of_a_partition_moves_with_that_end() {
     let cut = "lock L\nstore S\n0s A acquire\n2s A partition from L\n12s B acquire\n13s B write \"b\"\n18s drag A heal\n18s A write \"a\"";
-    let slider = Slider::best(&Story::with_names(cut, &[]));
+    let slider = pick_slider(&Story::with_names(cut, &[]));
     assert_eq!(slider.handle().map(|id| id.line), Some(6));
 }
 

@@ -68,7 +68,7 @@ impl FigureProps {
     /// the `guess`'s own figure.
     pub(crate) fn example_setup(names: &[(String, String)], guess: Option<&Self>) -> Setup {
         let setup = guess.map(|guess| Setup::clone(&guess.setup)).unwrap_or_default();
-        Setup { names: names.to_vec(), is_example: true, ..setup }
+        Setup { names: names.to_vec(), ..setup }
     }
 
     /// Makes it a case with these steps, if there are any.

@@ -4,6 +4,7 @@
 use crate::{
     check::report::Report,
     content::{book::Book, lesson::Lesson},
+    problem::Problem,
 };
 use fencelab::{Run, timeline::parse, wording::Lang};
 use fencelab_diagram::controls::{Setup, sweep};
@@ -66,16 +67,15 @@ fn figure(place: &str, text: &str, setup: Setup, meant: &[String], report: &mut 
             .map(name)
             .find(|name| !meant.contains(name))
     };
+    let is_picked = setup.has_picked_slider();
     let Some((client, dragged)) = sweep(text, setup, unmeant) else { return };
-    report.problem(
-        place,
-        bilingual!(
-            zh: "{client}没拿到锁却照样写入：改用“{client} check then write……”；如果本意如此，在[figures.名字]里写\
-             writes_when_denied = [\"{client}\"]",
-            en: "{client} is denied the lock and writes anyway: use `{client} check then write …`, or, if that's the point, \
-             `writes_when_denied = [\"{client}\"]` in [figures.NAME]. A reader can get here:\n{dragged}",
-        ),
-    );
+    let problem = Problem::new(bilingual!(
+        zh: "{client}没拿到锁却照样写入：改用“{client} check then write……”；如果本意如此，在[figures.名字]里写\
+         writes_when_denied = [\"{client}\"]",
+        en: "{client} is denied the lock and writes anyway: use `{client} check then write …`, or, if that's the point, \
+         `writes_when_denied = [\"{client}\"]` in [figures.NAME]. A reader can get here:\n{dragged}",
+    ));
+    report.problems.push(problem.warning_if(is_picked && dragged != text).at(place));
 }
 
 #[cfg(test)]
@@ -97,8 +97,11 @@ mod tests {
     fn a_write_after_a_denial_is_found_by_dragging_unless_it_is_meant() {
         let text = format!("{WATCHDOG}52s B write \"B\"\n");
         assert_eq!(denied_writes(&fencelab::run(&parse(&text).timeline)).count(), 0);
-        assert!(problems(&text, Setup::default(), &["A".to_owned()]).contains("B is denied"));
-        assert_eq!(problems(&text, Setup::default(), &["B".to_owned()]), "");
+        let pause = fencelab_lesson::handle(&text, "A pause").expect("A pauses");
+        let named = Setup { handle: Some(pause.into()), ..Setup::default() };
+        assert!(problems(&text, named.clone(), &["A".to_owned()]).contains("B is denied"));
+        assert_eq!(problems(&text, named, &["B".to_owned()]), "");
+        assert_eq!(problems(&text, Setup::default(), &[]), "", "a picked slider stops in time");
     }
 
     #[test]

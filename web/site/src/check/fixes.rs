@@ -220,11 +220,12 @@ impl CheckedFix<'_> {
         };
         // `beliefs::check` reports a figure that doesn't exist.
         let Some((page, name)) = self.book.figure(figure) else { return Ok(()) };
-        let fault = match page.connections.get(name) {
-            Some(figure) => self.fault_of_script(&figure.scripts[0]),
-            None => self.fault_of_timeline(page, name),
-        };
-        fault.map_or(Ok(()), |message| Err(self.at("figure", message)))
+        match page.connections.get(name) {
+            Some(figure) => self
+                .fault_of_script(&figure.scripts[0])
+                .map_or(Ok(()), |message| Err(self.at("figure", message))),
+            None => self.problem_of_timeline(page, name).map_or(Ok(()), Err),
+        }
     }
 
     fn fault_of_script(&self, script: &ScheduledScript) -> Option<Words> {
@@ -243,22 +244,23 @@ impl CheckedFix<'_> {
         ))
     }
 
-    fn fault_of_timeline(&self, page: &Lesson, name: &str) -> Option<Words> {
+    fn problem_of_timeline(&self, page: &Lesson, name: &str) -> Option<Problem> {
         let promise = Promise::of(&self.fix.evidence);
         let written = &page.timelines[name];
         if !promise.applies_to(written) {
-            return Some(bilingual!(
+            return Some(self.at("figure", bilingual!(
                 zh: "proof的目标也要用在这张图上：两边的存储和行要同名",
                 en: "the proof's goals also apply to this figure: give their stores and rows the same names",
-            ));
+            )));
         }
 
         // A setup that fails is reported when the figure's page is made.
         let setup = page.setup(name, written, self.book.langs[0]).ok()?;
+        let is_picked = setup.has_picked_slider();
         let only_slider = Setup { accepts: Some(Vec::new()), fix: None, ..setup };
         let breaks = |text: &str, _: &Run| promise.is_broken_by(text).then_some(());
         let ((), text) = sweep(written, only_slider, breaks)?;
-        Some(if text == *written {
+        let message = if text == *written {
             bilingual!(
                 zh: "这张图会违反promise：请写改过以后的那张图",
                 en: "this figure breaks the promise: name the one with the fix",
@@ -268,7 +270,8 @@ impl CheckedFix<'_> {
                 zh: "拖动滑块以后，这张图会违反promise：改图，或者写drag nothing去掉滑块。读者可以把图改成这样：\n{text}",
                 en: "this figure breaks the promise once its slider is dragged: change it, or write `drag nothing`. A reader can get here:\n{text}",
             )
-        })
+        };
+        Some(self.at("figure", message).warning_if(is_picked && text != *written))
     }
 
     fn link(&self) -> Result<(), Problem> {

@@ -10,7 +10,7 @@ use crate::{
     problem::Problem,
 };
 use fencelab::{Headline, Run, timeline::parse};
-use fencelab_diagram::controls::{Setup, has_changed_control, sweep};
+use fencelab_diagram::controls::{Setup, has_only_named_controls, sweep};
 use fencelab_lesson::{bilingual, holds};
 use std::collections::BTreeMap;
 
@@ -27,9 +27,10 @@ pub fn check(book: &Book, report: &mut Report) {
                 report.counts.add("sentences of figures", figure.outcomes.len());
                 let place = spot::of(&lesson.file, &format!("figures.{name}.outcomes"));
                 for problem in problems(&figure, text, setup) {
-                    // A lesson whose sentences were written for the earlier controls still has to build.
+                    // The sentences may have been written for controls that another release picked, and still have to build.
                     let chosen = figure.setup(text, &lesson.timelines, book.langs[0]);
-                    let is_excused = chosen.is_ok_and(|chosen| has_changed_control(text, &chosen));
+                    let is_excused =
+                        chosen.is_ok_and(|chosen| !has_only_named_controls(text, &chosen));
                     report.problems.push(problem.warning_if(is_excused).at(&place));
                 }
             }

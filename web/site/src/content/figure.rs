@@ -181,9 +181,9 @@ pub fn complete(text: &str, chosen: Setup) -> Setup {
     static PLANNED: Memo<Setup> = Memo::new();
     let Setup { handle, store, accepts, fix, .. } = &chosen;
     let inputs = (text, handle, store, accepts, fix.is_some());
-    let Setup { handle, is_fallback, store, accepts, .. } =
+    let Setup { handle, limits, store, accepts, .. } =
         PLANNED.get(&inputs, || planned(text, chosen.clone()));
-    Setup { handle, is_fallback, store, accepts, ..chosen }
+    Setup { handle, limits, store, accepts, ..chosen }
 }
 
 #[cfg(test)]

@@ -66,3 +66,12 @@ fn a_sentence_that_only_a_restored_button_needs_is_a_warning() {
     let found = problems("restored-button", "en", &settings);
     assert!(found.contains("warning: add a sentence for the outcome `late-refused`"), "{found}");
 }
+
+#[test]
+fn a_sentence_that_a_picked_slider_needs_is_only_a_warning() {
+    let named = LESSON.replace("let-in", "# let-in");
+    let picked = named.replace("handle = \"A pause\"", "");
+    let warning = "warning: add a sentence for the outcome `let-in`";
+    assert!(problems("picked-slider", "en", &picked).contains(warning));
+    assert!(!problems("named-slider", "en", &named).contains(warning));
+}

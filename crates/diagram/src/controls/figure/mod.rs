@@ -4,12 +4,7 @@ mod buttons;
 pub mod steps;
 mod task;
 
-use super::{
-    Gesture, Setting, Setup, Slider, Switch,
-    pick::{Host, pick_slider},
-    setup,
-    switch::switch,
-};
+use super::{Gesture, Setting, Setup, Slider, Switch, pick_slider, setup, switch::switch};
 use crate::{
     story::{HandleId, Narration, Playback, Revealed, Story, names_with_articles},
     words::{self, colon},
@@ -134,7 +129,7 @@ impl Figure {
     /// The figure of a story that the reader has made of this one. The author's words and slider were about other lines.
     #[must_use]
     pub fn retold(self, text: &str) -> Self {
-        let slider = pick_slider(&read(text, &self.setup), Host::EditedFigure);
+        let slider = pick_slider(&read(text, &self.setup));
         let setup = Setup {
             handle: slider.handle().or(Some(setup::NOTHING)),
             limits: slider.limits,
@@ -257,7 +252,8 @@ impl Figure {
         let words = words::words(lang);
         // An author's slider may be there for another position of the switch.
         let has_switch = self.switch.is_some() || self.setup.fix.is_some();
-        let is_idle = self.slider.is_fallback || self.slider.flips.is_empty() && !has_switch;
+        let is_idle =
+            self.slider.is_marked(&self.story) || self.slider.flips.is_empty() && !has_switch;
         if !is_idle || self.setup.hides_outcome {
             return words.when;
         }
@@ -299,10 +295,10 @@ impl Figure {
         Some(Setting::Checks(spec.policy.value))
     }
 
-    /// The lowest and the highest number that the handle can be dragged to: what happens there has room for its words.
+    /// The lowest and the highest number that the handle can be dragged to.
     #[must_use]
     pub fn limits(&self, handle: &Handle) -> (Ms, Ms) {
-        let last = self.end.minus(Ms(self.end.0 / 7));
+        let last = setup::last_position(self.end);
         let fitting = Ms(last.minus(handle.anchor).0 / self.step() * self.step());
         let least = self.slider.first_position(handle).minus(handle.anchor);
         let most = self
@@ -317,14 +313,10 @@ impl Figure {
         self.playing.is_some_and(|playback| !playback.is_paused)
     }
 
-    /// The step of dragging: about a pixel, in a length that people say.
+    /// The step of dragging.
     #[must_use]
     pub fn step(&self) -> u32 {
-        const STEPS: [u32; 5] = [100, 500, 1_000, 10_000, 60_000];
-        if self.end < Ms(2_000) {
-            return if self.end < Ms(200) { 1 } else { 10 };
-        }
-        STEPS.into_iter().find(|step| self.end.0 / step <= 600).unwrap_or(60_000)
+        setup::step(self.end)
     }
 
     /// What "Play" tells. The steps of a case are only about the page's own story.
@@ -398,16 +390,18 @@ impl Figure {
     }
 
     fn look_again(&mut self) {
-        // The limits were found in the original text, so they don't apply to the author's solution.
-        let limits = self.slider.limits.filter(|_| self.setup.fix.is_none());
-        let handle = match &self.setup.fix {
-            Some(fix) if self.is_fixed => fix.handle,
-            Some(_) => self.setup.handle,
-            None => self.slider.handle(),
+        let (handle, limits) = match &self.setup.fix {
+            // The limits were found in the original text, so they don't apply to the author's solution.
+            Some(fix) if self.is_fixed => (fix.handle, None),
+            Some(_) => (self.setup.handle, self.setup.limits),
+            None => (self.slider.handle(), self.slider.limits),
         };
+        // A text that the reader has brought back from the lab may be beyond the limits.
+        let position = handle.and_then(|id| self.story.handle(id)).map(|handle| handle.at);
+        let limits =
+            limits.filter(|(first, last)| position.is_some_and(|at| *first <= at && at <= *last));
         let slider = setup::chosen(&self.story, handle).within(limits);
-        let slider = slider.keeping_backup_order(&self.story).keeping_acquire_first(&self.story);
-        self.slider = Slider { is_fallback: self.slider.is_fallback, ..slider };
+        self.slider = slider.keeping_backup_order(&self.story).keeping_acquire_first(&self.story);
     }
 
     /// The figure after an act. If the act comes too late to matter, that's the same `Rc`.

@@ -54,7 +54,9 @@ pub(super) fn view(canvas: &Canvas) -> Shape {
         }
         is_alike
     });
-    let is_constant = canvas.slider.is_fallback && bands.len() == 1;
+    let is_constant = bands.len() == 1
+        && canvas.slider.is_marked(canvas.story)
+        && !canvas.slider.changes_outcome(canvas.story);
     let wanted: Vec<Wanted> =
         bands.iter().map(|band| wanted(canvas, handle, *band, is_constant)).collect();
     let labels = labels::arrange(&wanted, layout.names..layout.edge());

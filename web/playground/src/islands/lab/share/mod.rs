@@ -163,7 +163,7 @@ mod tests {
                 "lock L  lease 10s\nstore S  accepts token > seen\nworker A, B:\n  acquire\n  write \"a\"\n  {last_step}\n"
             );
             let figure = figure_text(&Model::new(&text, &text), lang);
-            let setup = planned(&figure, Setup { is_standalone: true, ..Setup::default() });
+            let setup = planned(&figure, Setup::default());
             (setup.handle != Some(NOTHING), setup.store.is_some())
         };
         for lang in wording::Lang::ALL {

@@ -2,26 +2,21 @@
 
 use fencelab::timeline::{Drag, Edit, Parsed, PieceKind, ast::Span};
 use fencelab_diagram::{
-    controls::{Host, Setup, pick_slider, planned},
+    controls::{Slider, pick_slider},
     story::{HandleId, Story, is_one_run},
 };
 
 /// The text for a link, which opens in the lab.
 pub fn for_lab(story: &Story, slider: HandleId) -> String {
-    let is_default = pick_slider(story, Host::Lab).handle() == Some(slider);
+    let is_default = Slider::without_track(story, pick_slider(story).stop).handle() == Some(slider);
     let text = if is_default { None } else { marked(story, slider) };
     text.unwrap_or_else(|| story.parsed.text().to_owned())
 }
 
-/// The text for an iframe, an element or a file. If the lab shows no slider, all of them get the element's.
+/// The text for an iframe, an element or a file.
 pub fn for_figures(text: &str, slider: Option<HandleId>) -> String {
     let story = Story::with_names(text, &[]);
-    let [in_element, in_frame] = [true, false]
-        .map(|is_standalone| planned(text, Setup { is_standalone, ..Setup::default() }).handle);
-    let slider = slider.or(in_element);
-    if in_element == slider && in_frame == slider {
-        return text.to_owned();
-    }
+    let slider = slider.filter(|slider| pick_slider(&story).handle() != Some(*slider));
     slider.and_then(|slider| marked(&story, slider)).unwrap_or_else(|| text.to_owned())
 }
 
@@ -58,6 +53,7 @@ fn old_mark(parsed: &Parsed) -> Option<Span> {
 mod tests {
     use super::*;
     use crate::islands::lab::model::Model;
+    use fencelab_diagram::controls::{Setup, planned};
 
     const STORY: &str = "lock L lease 45s\nstore S\n0s A acquire\n+1s A work 50s note \"slow\"\n45.1s B acquire\n\
                          B write \"b\" -> accepted\n51s A write \"a\" delay 1s\n";
@@ -75,10 +71,7 @@ mod tests {
 
                 let shared = for_figures(&text, Some(slider));
                 assert_eq!(Story::with_names(&shared, &[]).run.outcome, story.run.outcome);
-                for is_standalone in [true, false] {
-                    let setup = planned(&shared, Setup { is_standalone, ..Setup::default() });
-                    assert_eq!(setup.handle, Some(slider), "{shared}");
-                }
+                assert_eq!(planned(&shared, Setup::default()).handle, Some(slider), "{shared}");
             }
         }
     }

@@ -1,7 +1,7 @@
-//! Tests of controls that change little or nothing, and are shown because an author or a release has chosen them.
+//! A control that an author names always appears, even if it changes little or nothing.
 
 use crate::{
-    controls::{Act, Figure, Gesture, Setting, Setup, element_setup, element_warnings, planned},
+    controls::{Act, Figure, Gesture, Setting, Setup, element_setup, element_warnings},
     paint::drawing,
     story::{HandleId, one_run_comment},
     svg::{Poster, markup},
@@ -9,10 +9,9 @@ use crate::{
 use fencelab::{edit::drag::HandleKind, store::Policy, time::Ms, wording::Lang};
 use std::rc::Rc;
 
-const SLIDER: &str = include_str!("../../../../tests/cases/released/slider.tl");
-const NAMED_SLIDER: &str = include_str!("../../../../tests/cases/released/named-slider.tl");
-const BUTTONS: &str = include_str!("../../../../tests/cases/released/buttons.tl");
-
+/// B's job overlaps A's or repeats it, however long either takes.
+const IDLE_JOB: &str = "lock L lease 30s\n0s A acquire\n0s A work 40s task daily then release\n\
+                        35s B acquire\n35s B work 40s task daily then release";
 const IDLE_PAUSE: &str = "store S\n0s A write \"a\"\n1s A pause 5s drag";
 const LATE: &str = "lock L\nstore S\n0s A acquire\n1s A pause 18s\n2s A write \"a\"\n11s B acquire\n13s B write \"b\"";
 
@@ -37,15 +36,11 @@ fn rules(figure: &Figure) -> &[Policy] {
 }
 
 #[test]
-fn a_published_slider_stays_unless_its_author_removes_it() {
-    for text in [SLIDER, NAMED_SLIDER] {
-        assert_eq!(element(text, &[]).handle().map(|handle| handle.kind), Some(HandleKind::JobEnd));
-        assert!(markup(&drawing(text, Lang::En, 360, true)).contains("fl-position"));
-        assert!(poster(text, &[]).svg.contains("fl-position"));
-        assert_eq!(element(text, &[("handle", "")]).handle(), None);
-    }
+fn an_author_can_remove_each_control() {
+    assert_eq!(element(LATE, &[("handle", "")]).handle(), None);
+    assert_eq!(element(LATE, &[("accepts", "")]).switch, None);
 
-    let without = format!("{SLIDER}\ndrag nothing");
+    let without = format!("{LATE}\ndrag nothing");
     assert_eq!(element(&without, &[]).handle(), None);
     assert!(!markup(&drawing(&without, Lang::En, 360, true)).contains("fl-position"));
 }
@@ -53,9 +48,8 @@ fn a_published_slider_stays_unless_its_author_removes_it() {
 #[test]
 fn no_slider_puts_a_write_before_its_acquire() {
     let text = include_str!("../../../../tests/cases/passes/write-before-acquire.tl");
-    let in_lesson = Figure::new(text, Rc::new(planned(text, Setup::default())));
-    assert_eq!(in_lesson.handle().map(|handle| handle.line), Some(7));
-    assert_eq!(in_lesson.slider.limits.map(|(first, _)| first), Some(Ms(16_000)));
+    let of_write = element(text, &[("handle", "B write")]);
+    assert_eq!(of_write.slider.limits.map(|(first, _)| first), Some(Ms(16_000)));
 
     let last_of_acquire = |text: &str| {
         let handle = Some(HandleId { kind: HandleKind::Start, line: 6 });
@@ -69,7 +63,8 @@ fn no_slider_puts_a_write_before_its_acquire() {
 #[test]
 fn a_marked_time_gets_its_slider_and_a_warning() {
     let with_goal = "store S = 1\n0s A write +1\n1s A pause 5s drag\nalways S >= 0";
-    for text in [NAMED_SLIDER, IDLE_PAUSE, with_goal] {
+    let marked_job = IDLE_JOB.replacen("40s", "40s drag", 1);
+    for text in [&marked_job, IDLE_PAUSE, with_goal] {
         assert!(element(text, &[]).handle().is_some(), "{text}");
         assert!(Figure::new(text, Rc::default()).handle().is_some(), "{text}");
         assert_eq!(element_warnings(text, Lang::En).len(), 1, "{text}");
@@ -78,13 +73,13 @@ fn a_marked_time_gets_its_slider_and_a_warning() {
 
 #[test]
 fn a_named_slider_that_changes_nothing_asks_no_question() {
-    let task = poster(SLIDER, &[("handle", "B work")]).task;
+    let task = poster(IDLE_JOB, &[("handle", "B work")]).task;
     assert!(task.ends_with("The outcome stays the same."), "{task}");
 }
 
 #[test]
 fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
-    for text in [SLIDER, IDLE_PAUSE] {
+    for text in [&IDLE_JOB.replacen("40s", "40s drag", 1), IDLE_PAUSE] {
         let idle = poster(text, &[]);
         assert!(idle.task.ends_with("The outcome stays the same."), "{}", idle.task);
         assert!(idle.svg.contains("stays the same"));
@@ -105,15 +100,6 @@ fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
 fn a_hidden_outcome_is_not_said_to_stay_the_same() {
     let setup = Rc::new(Setup { hides_outcome: true, ..Setup::default() });
     assert!(!Figure::new(IDLE_PAUSE, setup).task(Lang::En).contains("same"));
-}
-
-#[test]
-fn published_buttons_stay_unless_their_author_removes_them() {
-    assert_eq!(rules(&Figure::new(BUTTONS, Rc::default())), [Policy::Any, Policy::GreaterOrEqual]);
-    assert_eq!(element(BUTTONS, &[("accepts", "")]).switch, None);
-
-    let example = Setup { is_example: true, ..Setup::default() };
-    assert_eq!(Figure::new(BUTTONS, Rc::new(example)).switch, None);
 }
 
 #[test]
