@@ -18,7 +18,7 @@ pub use element::{Mistake, element_setup, element_warnings};
 pub use figure::{Act, Figure, steps};
 pub use gesture::Gesture;
 pub use options::{FigureOptions, missing_name};
-pub use pick::pick_slider;
+pub use pick::{first_selection, pick_slider};
 pub(crate) use setup::with_room_for_change;
 pub use setup::{Fix, NOTHING, Setup, planned};
 pub use slider::{Slider, Still};

@@ -1,7 +1,7 @@
 //! Picks the time that a picture offers for dragging. Lessons, elements, frames, drawings and the lab all ask here.
 
 use super::{Band, Slider, setup};
-use crate::story::{StopId, Story, is_one_run};
+use crate::story::{HandleId, StopId, Story, is_one_run};
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     sim::{Event, EventKind},
@@ -34,6 +34,16 @@ pub fn pick_slider(story: &Story) -> Slider {
         return Slider::of(story, slider.stop).within(slider.limits);
     }
     slider
+}
+
+/// What an editor selects at first. It always selects something: without a slider, a length says more about the story
+/// than a step's start.
+#[must_use]
+pub fn first_selection(story: &Story) -> Slider {
+    let is_length = |handle: &&Handle| handle.is_written() && handle.kind != HandleKind::Start;
+    let length = story.handles.iter().filter(is_length).min_by_key(|handle| rank(story, handle));
+    let handle = pick_slider(story).handle().or(story.marked_handle()).or(length.map(HandleId::of));
+    Slider::without_track(story, handle.map(StopId::Handle))
 }
 
 /// If the outcome changes only where the story stops making sense, the author must have meant the whole range.

@@ -2,7 +2,7 @@
 
 use super::Model;
 use fencelab_diagram::{
-    controls::{Slider, pick_slider},
+    controls::{Slider, first_selection},
     story::{HandleId, StopId, Story},
 };
 
@@ -11,7 +11,10 @@ impl Model {
     pub(super) fn look_again(&mut self) {
         let story = &self.story;
         let stop = self.slider.stop.filter(|id| story.stop(*id).is_some());
-        self.slider = Slider::without_track(story, stop.or_else(|| pick_slider(story).stop));
+        self.slider = match stop {
+            Some(_) => Slider::without_track(story, stop),
+            None => first_selection(story),
+        };
 
         let handle = self.slider.handle().and_then(|id| story.handle(id));
         if let Some(handle) = handle.filter(|_| !story.is_long()) {

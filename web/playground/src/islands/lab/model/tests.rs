@@ -509,6 +509,13 @@ fn the_track_of_a_text_with_a_goal_shows_where_that_is_missed() {
 }
 
 #[test]
+fn a_story_that_no_time_changes_has_its_lease_selected() {
+    let text = "lock L lease 8h\n0s A acquire\n8h1s B acquire\n";
+    let selected = Model::new(text, text).slider.handle();
+    assert_eq!(selected, Some(HandleId { kind: HandleKind::LeaseEnd, line: 0 }));
+}
+
+#[test]
 fn the_slider_of_a_stuck_lock_is_its_lease() {
     let text = "lock L lease 8h\n0s A acquire\n5m A crash\n10m B acquire\n8h1s B acquire\n8h2s B work 10m\n";
     assert_eq!(

@@ -2,13 +2,13 @@
 
 use fencelab::timeline::{Drag, Edit, Parsed, PieceKind, ast::Span};
 use fencelab_diagram::{
-    controls::{Slider, pick_slider},
+    controls::{first_selection, pick_slider},
     story::{HandleId, Story, is_one_run},
 };
 
 /// The text for a link, which opens in the lab.
 pub fn for_lab(story: &Story, slider: HandleId) -> String {
-    let is_default = Slider::without_track(story, pick_slider(story).stop).handle() == Some(slider);
+    let is_default = first_selection(story).handle() == Some(slider);
     let text = if is_default { None } else { marked(story, slider) };
     text.unwrap_or_else(|| story.parsed.text().to_owned())
 }
