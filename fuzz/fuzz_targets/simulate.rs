@@ -28,6 +28,6 @@ fuzz_target!(|text: &str| {
         }
     }
     for handle in drag::handles(&parsed.timeline, &run).iter().take(2) {
-        let _ = flip::flips(&parsed, &run, handle);
+        let _ = flip::flips(&parsed, &run, handle, &drag::Followers::default());
     }
 });

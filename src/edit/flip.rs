@@ -42,14 +42,10 @@ const BYTES_AN_EVENT: usize = 16;
 /// the handle at an event of this run. Then it halves the gap between any two neighbours with
 /// different outcomes, down to one millisecond. It misses a change that reverts between two values
 /// with the same outcome: every flip point listed is exact, but the list may be incomplete.
+///
+/// `followers` are the lines that the handle takes along.
 #[must_use]
-pub fn flips(parsed: &Parsed, run: &Run, handle: &Handle) -> Vec<Flip> {
-    flips_with(parsed, run, handle, &Followers::default())
-}
-
-/// The same for a handle that takes other lines along, as [`Followers::edit`] does.
-#[must_use]
-pub fn flips_with(parsed: &Parsed, run: &Run, handle: &Handle, followers: &Followers) -> Vec<Flip> {
+pub fn flips(parsed: &Parsed, run: &Run, handle: &Handle, followers: &Followers) -> Vec<Flip> {
     let text = parsed.text();
     // Parsing takes longer than running.
     let retimed = RefCell::new(parsed.timeline.clone());

@@ -2,7 +2,7 @@
 
 use super::{
     drag::{Followers, Handle, HandleKind},
-    flip::{Flip, flips_with},
+    flip::{Flip, flips},
 };
 use crate::{
     run::{Run, without_expectations},
@@ -46,7 +46,7 @@ impl Track {
     #[must_use]
     pub fn of(parsed: &Parsed, run: &Run, handle: &Handle) -> Self {
         let followers = Followers::of(&parsed.timeline, run, handle);
-        let mut flips = flips_with(parsed, run, handle, &followers);
+        let mut flips = flips(parsed, run, handle, &followers);
         let (mut first, mut last) = between_own_lines(&parsed.timeline, run, handle);
         last = last.min(last_crash_in_time(&parsed.timeline, run, handle).unwrap_or(last));
         let denials = ignored_denials(&parsed.timeline, run);

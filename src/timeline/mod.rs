@@ -32,7 +32,6 @@ pub use {
     editor::{Completion, WORDS_MAX, complete, format, set_time},
     grammar::{Habit, Mistake, NameKind, Problem, QUOTE_CHARS_MAX, Quote, parse_as_typed},
     words::{
-        Piece, PieceKind, is_newline, parse_time, spell_name, spell_time,
-        with_plain_line_ends,
+        Piece, PieceKind, is_newline, parse_time, spell_name, spell_time, with_plain_line_ends,
     },
 };

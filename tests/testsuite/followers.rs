@@ -3,7 +3,7 @@
 use fencelab::{
     edit::{
         drag::{Followers, Handle, HandleKind, handles},
-        flip::flips_with,
+        flip::flips,
     },
     run,
     time::Ms,
@@ -74,7 +74,7 @@ fn the_track_has_the_outcomes_that_dragging_gives() {
         let text = followers.edit(&parsed, &handle, value).apply(parsed.text());
         run(&parse(&text).timeline).outcome
     };
-    let flips = flips_with(&parsed, &run(&parsed.timeline), &handle, &followers);
+    let flips = flips(&parsed, &run(&parsed.timeline), &handle, &followers);
     for flip in &flips {
         assert_eq!([flip.value.minus(Ms(1)), flip.value].map(outcome), [flip.before, flip.after]);
     }

@@ -116,7 +116,10 @@ fn outcomes_change_at_the_same_times() {
     let changes = |parsed: &Parsed| -> Vec<Ms> {
         let run = run(&parsed.timeline);
         let all = handles(&parsed.timeline, &run);
-        all.iter().flat_map(|it| flips(parsed, &run, it)).map(|it| it.at).collect()
+        all.iter()
+            .flat_map(|it| flips(parsed, &run, it, &Default::default()))
+            .map(|it| it.at)
+            .collect()
     };
     assert!(!changes(&plain).is_empty());
     for style in &STYLES {

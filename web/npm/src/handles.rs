@@ -34,7 +34,9 @@ pub fn flips(
         return Err(bad_argument("handle", &message));
     };
     let timeline = &source.document.parsed.timeline;
-    let flips = flip::flips(&source.document.parsed, &fencelab::run(timeline), handle);
+    // `setTime` moves no other line.
+    let followers = drag::Followers::default();
+    let flips = flip::flips(&source.document.parsed, &fencelab::run(timeline), handle, &followers);
     let views: Vec<FlipView> =
         flips.iter().map(|flip| FlipView::of(flip, &timeline.cast)).collect();
     source.naming().shape(&views)

@@ -114,7 +114,7 @@ fn reaches_other_outcome(story: &Story, handle: &Handle, slider: &Slider) -> boo
 
     let mut bands = slider.bands(story, slider.known);
     bands.retain(|band| band.contains(handle.at) || has_stop(band));
-    bands.windows(2).any(|pair| pair[0].kind() != pair[1].kind())
+    bands.windows(2).any(|pair| pair[0].outcome.as_text() != pair[1].outcome.as_text())
 }
 
 fn merit(story: &Story, handle: &Handle, slider: &Slider, is_cause: bool) -> Merit {
@@ -194,7 +194,7 @@ fn is_cause(story: &Story, handle: &Handle) -> bool {
             let has_fault = statements.any(|statement| {
                 matches!(statement, Statement::ClientFault(..) | Statement::LockFault(..))
             });
-            story.headline.impact() != Impact::Fine && events.any(expires) && !has_fault
+            story.run.outcome.impact() != Impact::Fine && events.any(expires) && !has_fault
         }
         _ => true,
     }

@@ -5,7 +5,7 @@ use crate::story::{HandleId, StopId, Story, first_choice, is_fruitless};
 use fencelab::{
     edit::{
         drag::{Followers, Handle},
-        flip::{Flip, flips_with},
+        flip::{Flip, flips},
         reschedule::Rescheduler,
         track::Track,
     },
@@ -56,7 +56,7 @@ impl Slider {
         }
 
         let edited = |value| slider.followers.edit(parsed, handle, value).apply(parsed.text());
-        slider.flips = Rc::new(flips_with(parsed, run, handle, &slider.followers));
+        slider.flips = Rc::new(flips(parsed, run, handle, &slider.followers));
         slider.known = handle.anchor.plus(handle.max);
         slider.fruitless = slider.find_fruitless(story, handle, &edited);
         slider
@@ -69,17 +69,13 @@ impl Slider {
         let mut slider = Self {
             stop: Some(StopId::Handle(HandleId::of(handle))),
             known: track.last.plus(Ms(1)),
+            flips: Rc::new(track.flips),
             followers: track.followers,
             limits: Some((track.first, track.last)),
             ..Self::default()
         };
 
         let edited = |value| slider.followers.edit(parsed, handle, value).apply(parsed.text());
-        if story.has_goals() {
-            slider.headlines = Rc::new(headlines(parsed, run, handle, &edited));
-        } else {
-            slider.flips = Rc::new(track.flips);
-        }
         slider.fruitless = slider.find_fruitless(story, handle, &edited);
         slider.keeping_backup_order(story).keeping_acquire_first(story)
     }
@@ -142,7 +138,8 @@ impl Slider {
     /// The kinds of outcome that dragging passes through, each with its first position. Empty if they aren't known.
     pub(super) fn outcomes(&self, story: &Story) -> Vec<(Ms, &'static str)> {
         let bands = self.bands(story, self.known);
-        let mut outcomes: Vec<_> = bands.iter().map(|band| (band.from, band.kind())).collect();
+        let mut outcomes: Vec<_> =
+            bands.iter().map(|band| (band.from, band.outcome.as_text())).collect();
         outcomes.dedup_by_key(|(_, kind)| *kind);
         outcomes
     }

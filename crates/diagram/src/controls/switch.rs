@@ -117,9 +117,9 @@ fn with_policy(story: &Story, store: StoreId, policy: Policy) -> Option<Story> {
 fn helpful_check(story: &Story, store: StoreId) -> Option<Policy> {
     let prevents_harm = |policy: Policy| {
         let checked = with_policy(story, store, policy);
-        checked.is_some_and(|checked| checked.headline.impact() != Impact::Harm)
+        checked.is_some_and(|checked| checked.run.outcome.impact() != Impact::Harm)
     };
-    if story.headline.impact() != Impact::Harm
+    if story.run.outcome.impact() != Impact::Harm
         || has_tokens_to_check(story) && prevents_harm(Policy::GreaterOrEqual)
     {
         return None;
@@ -137,5 +137,5 @@ fn has_tokens_to_check(story: &Story) -> bool {
 /// The story's outcome as written, and then those that dragging passes through.
 fn course(story: &Story, slider: &Slider) -> Vec<&'static str> {
     let dragged = slider.outcomes(story).into_iter().map(|(_, kind)| kind);
-    std::iter::once(story.headline.as_text()).chain(dragged).collect()
+    std::iter::once(story.run.outcome.as_text()).chain(dragged).collect()
 }

@@ -166,12 +166,6 @@ impl Story {
         self.other_text.is_some()
     }
 
-    /// Whether the text has goals.
-    #[must_use]
-    pub fn has_goals(&self) -> bool {
-        !self.parsed.timeline.goals.is_empty()
-    }
-
     /// How the ending is coloured. Giving up is a good ending only if somebody gets to write.
     #[must_use]
     pub fn impact(&self) -> Impact {

@@ -43,7 +43,7 @@ fn reader_can_change_outcome(text: &str) -> bool {
     let steps = (least.0..=most.0).step_by(start.step() as usize);
     steps.chain([most.0]).any(|value| {
         let dragged = start.clone().reduce(Act::Grip(Gesture::Set(Ms(value))));
-        dragged.story.headline.as_text() != start.story.headline.as_text()
+        dragged.story.run.outcome.as_text() != start.story.run.outcome.as_text()
     })
 }
 
@@ -59,7 +59,7 @@ fn time_that_matters(story: &Story) -> Option<&Handle> {
             let edit = track.followers.edit(&story.parsed, handle, value);
             let parsed = parse_as_typed(&edit.apply(story.parsed.text()));
             let headline = Headline::of(&parsed, &without_expectations(&parsed.timeline));
-            headline.as_text() != story.headline.as_text()
+            headline.as_text() != story.run.outcome.as_text()
         })
     })
 }

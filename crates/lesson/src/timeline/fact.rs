@@ -15,7 +15,7 @@ use crate::{bilingual, text::Words};
 use fencelab::{
     Run,
     edit::{
-        drag::{Handle, HandleKind, handles},
+        drag::{Followers, Handle, HandleKind, handles},
         flip::flips,
     },
     ids::{RowId, StoreId},
@@ -208,7 +208,7 @@ impl Asked<'_> {
     fn flip(&self, of: &str) -> Result<String, Words> {
         let (line, which) = and_number(of)?;
         let handle = self.handle(line)?;
-        let found = flips(self.parsed, self.run, &handle);
+        let found = flips(self.parsed, self.run, &handle, &Followers::default());
         let flip = found.get(which - 1).ok_or_else(
             || bilingual!(zh: "没有这么多结论翻转处", en: "there are not so many flip points"),
         )?;

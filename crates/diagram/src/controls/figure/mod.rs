@@ -164,7 +164,7 @@ impl Figure {
         let own = self
             .new_denial(lang)
             .or_else(|| self.of_page.as_ref().and_then(|_| self.story.resend_sentence(lang)))
-            .or_else(|| self.authors_sentence(self.story.headline.as_text()));
+            .or_else(|| self.authors_sentence(self.story.run.outcome.as_text()));
         own.unwrap_or_else(|| self.story.capitalised(self.story.sentence(lang), lang))
     }
 

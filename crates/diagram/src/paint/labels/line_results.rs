@@ -39,7 +39,7 @@ fn result(story: &Story, event: &Event, lang: Lang) -> Option<(String, Impact)> 
         words::answer(event, event.kind.token(), timeline, lang).into_iter().next()
     {
         let is_stopped =
-            event.kind.rejected().is_some() && story.headline.impact() == Impact::Blocked;
+            event.kind.rejected().is_some() && story.run.outcome.impact() == Impact::Blocked;
         return Some((answer, if is_stopped { Impact::Blocked } else { Impact::Fine }));
     }
     let words = match event.kind {

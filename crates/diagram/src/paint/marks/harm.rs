@@ -26,7 +26,7 @@ const INTO_BAR: f64 = 6.0;
 pub fn worth_telling(story: &Story) -> impl DoubleEndedIterator<Item = (Property, &Violation)> {
     // The headline knows what is harmless after all, such as a rejected retry.
     let goes_wrong =
-        story.draws_harm && matches!(story.headline.impact(), Impact::Risk | Impact::Harm);
+        story.draws_harm && matches!(story.run.outcome.impact(), Impact::Risk | Impact::Harm);
     let needs_order = story.timeline().stores.iter().any(|store| store.policy.value.is_fence());
     // A payment that is made twice replaces the first in its row, but that one isn't lost.
     let is_doubled = loses_by_repeating(&story.run.events, &story.run.verdicts);
@@ -82,7 +82,7 @@ pub fn said(
         let spec = story.timeline().locks.get(lock.index());
         texts.splice(..0, spec.and_then(|spec| words::why_not_higher(spec, lang)));
     }
-    Some((texts, if story.headline.impact() == Impact::Harm { impact } else { Impact::Risk }))
+    Some((texts, if story.run.outcome.impact() == Impact::Harm { impact } else { Impact::Risk }))
 }
 
 /// The writes in view that were acknowledged, and then lost.
@@ -100,7 +100,7 @@ pub fn view(canvas: &Canvas) -> Shape {
     let mut done: Vec<EventId> = Vec::new();
     let (story, lang) = (canvas.story, canvas.lang);
     let missed = story.headline.events.last().filter(|event| {
-        story.has_goals()
+        !story.timeline().goals.is_empty()
             && story.draws_harm
             && story.run.outcome.impact() == Impact::Harm
             && canvas.reveal.tells(**event)

@@ -300,8 +300,11 @@ fn is_replay(event: &Event) -> bool {
 
 /// A glow behind the place where the answer in the spotlight is given.
 pub fn spotlight(canvas: &Canvas, requests: &[Request]) -> Shape {
-    let impact =
-        if canvas.reveal.is_question() { Impact::Nothing } else { canvas.story.headline.impact() };
+    let impact = if canvas.reveal.is_question() {
+        Impact::Nothing
+    } else {
+        canvas.story.run.outcome.impact()
+    };
     group().with_all(requests.iter().filter_map(|request| {
         let Answer::Given(event) = request.answer else { return None };
         if canvas.spotlight != Some(event.id) {

@@ -18,7 +18,7 @@ pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
         return (why, Impact::Nothing);
     }
 
-    let (sentence, impact) = (story.sentence(context.lang), story.headline.impact());
+    let (sentence, impact) = (story.sentence(context.lang), story.run.outcome.impact());
     let in_turn = if story.cast().clients.len() > 1 { words.in_turn } else { "" };
     match impact {
         _ if model.has_no_steps() => (words.no_steps.to_owned(), Impact::Nothing),
@@ -41,7 +41,7 @@ pub(super) fn view(parts: &LabView, outcome: &str, impact: Impact) -> Html {
         <div class="fl-head">
             <p class="fl-proved" hidden={!model.is_proved}>{ proved }</p>
             <div class="fl-shown-example">{ example(parts) }</div>
-            <p class="fl-headline" hidden={model.stand.is_some() && model.is_current()} data-outcome={model.story.headline.as_text()}
+            <p class="fl-headline" hidden={model.stand.is_some() && model.is_current()} data-outcome={model.story.run.outcome.as_text()}
                 data-impact={impact.as_text()}>{ in_phrases(outcome) }</p>
             <div class="fl-last">{ last_event(parts) }</div>
         </div>

@@ -447,7 +447,7 @@ fn a_program_is_run_in_turn_and_its_diagram_edits_nothing() {
         Action::Add("L revoke".to_owned()),
     ]);
     assert_eq!((&*model.text, model.lit_line()), (program, None));
-    assert_eq!(model.story.headline.as_text(), "goal-missed");
+    assert_eq!(model.story.run.outcome.as_text(), "goal-missed");
     assert_eq!(model.pinned.expect("it was pinned").story.source().text(), program);
 }
 

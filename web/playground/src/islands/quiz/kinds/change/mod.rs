@@ -51,7 +51,7 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
     let slider = state.grip(lang).map(|grip| (grip, act.reform(Act::Grip)));
     let stage = use_stage(&props.quiz, &state.story, change.controls.end, slider);
     let root = use_node_ref();
-    use_changes(&root, text, state.story.headline.as_text(), state.grab.is_some());
+    use_changes(&root, text, state.story.run.outcome.as_text(), state.grab.is_some());
 
     let [verdict, reason] = if is_right {
         let is_given = progress.has_given_up && text == change.solution;
