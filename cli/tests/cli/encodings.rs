@@ -53,3 +53,21 @@ fn a_correction_stays_whichever_encoding_is_detected() {
         assert!(table.contains(&format!(",0.5,fail-{stamp},{name}.sql")), "{name}: {table}");
     }
 }
+
+/// Release 841fec2e garbled this list, and gave its rows these stamps.
+#[test]
+fn a_correction_stays_with_a_cell_that_is_now_read_right() {
+    let class = folder("encodings-list");
+    let list =
+        put(&class, "list.csv", include_bytes!("../../../tests/cases/encodings/windows-1251.csv"));
+    let table = "who,result,why,id,name,score,stamp\n\
+        2026001 Èâàíîâ Ï¸òð,fail,,2026001,Èâàíîâ Ï¸òð,0.5,fail-7075555c\n\
+        2026002 Ñìèðíîâà Àííà,fail,,2026002,Ñìèðíîâà Àííà,0.7,fail-ba799115\n";
+    let table = put(&class, "grades.csv", table);
+
+    fencelab(&["grade", "sql-price", &list, "-o", &table], "");
+    let table = fs::read_to_string(table).expect("it's there");
+    for row in ["2026001,Иванов Пётр,0.5,", "2026002,Смирнова Анна,0.7,"] {
+        assert!(table.contains(row), "{table}");
+    }
+}

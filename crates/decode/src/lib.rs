@@ -20,6 +20,25 @@ impl Decoded {
     pub fn is_guess(&self) -> bool {
         ![UTF_8, UTF_16LE, UTF_16BE].contains(&self.encoding)
     }
+
+    /// The text, if it's whole.
+    ///
+    /// # Errors
+    /// If the bytes are no text, or a damaged one.
+    pub fn undamaged(self) -> Result<String, DecodeError> {
+        let Self { text, encoding, is_damaged } = self;
+        if text.contains('\0') {
+            return Err(DecodeError::ZeroBytes);
+        }
+        if is_damaged {
+            let offset = text.find(char::REPLACEMENT_CHARACTER).unwrap_or(0);
+            return Err(DecodeError::Damaged {
+                line: LineIndex::new(&text).line_at(offset),
+                encoding,
+            });
+        }
+        Ok(text)
+    }
 }
 
 /// Detects the encoding of any bytes, and decodes them.
@@ -45,7 +64,7 @@ fn region(bytes: &[u8]) -> &'static [u8] {
 /// # Errors
 /// If the bytes are no text, or a damaged one.
 pub fn text(bytes: &[u8]) -> Result<String, DecodeError> {
-    undamaged(decode(bytes))
+    decode(bytes).undamaged()
 }
 
 /// The text in UTF-8, or in UTF-16 with a byte order mark. Use this for a text that's rewritten or published, where a
@@ -60,19 +79,7 @@ pub fn unicode_text(bytes: &[u8]) -> Result<String, DecodeError> {
         let line = LineIndex::new(valid).line_at(valid.len());
         return Err(DecodeError::Guessed { line, encoding: decoded.encoding });
     }
-    undamaged(decoded)
-}
-
-fn undamaged(decoded: Decoded) -> Result<String, DecodeError> {
-    let Decoded { text, encoding, is_damaged } = decoded;
-    if text.contains('\0') {
-        return Err(DecodeError::ZeroBytes);
-    }
-    if is_damaged {
-        let offset = text.find(char::REPLACEMENT_CHARACTER).unwrap_or(0);
-        return Err(DecodeError::Damaged { line: LineIndex::new(&text).line_at(offset), encoding });
-    }
-    Ok(text)
+    decoded.undamaged()
 }
 
 /// Why some bytes aren't accepted as a text. Lines count from 1.

@@ -8,6 +8,7 @@ use super::{
 };
 use crate::read::{
     Download, Payload,
+    checksum::StampEncoding,
     content::{Body, Content},
     layout::Layout,
     table::Table,
@@ -84,10 +85,26 @@ impl Bundle {
         if let Some(text) = content.as_text()
             && (responses::is_csv_or_tsv(&path) || !is_student && responses::is_list(&path, text))
         {
-            return Ok(Self::List(responses::read(Table::parse(text), detector, lang)));
+            let list = read_list(Table::parse(text), content.stamp_encoding, detector, lang);
+            return Ok(Self::List(list));
         }
         Ok(Self::Single(Item::of_file(Upload { path: vec![name], content }, true)))
     }
+}
+
+fn read_list(
+    table: Table,
+    stamp_encoding: Option<StampEncoding>,
+    detector: &dyn AnswerDetector,
+    lang: Lang,
+) -> Vec<Response> {
+    let mut list = responses::read(table, detector, lang);
+    let Some(encoding) = stamp_encoding else { return list };
+    for item in list.iter_mut().flat_map(|response| &mut response.submission.items) {
+        item.content.checksum =
+            encoding.checksum_of_part(item.content.as_text().unwrap_or_default());
+    }
+    list
 }
 
 fn names_student(response: &Response) -> bool {
@@ -108,7 +125,7 @@ fn workbook_list(
         }
     };
 
-    let mut list = responses::read(sheet.table, detector, lang);
+    let mut list = read_list(sheet.table, sheet.stamp_encoding, detector, lang);
     if sheet.is_html {
         for item in list.iter_mut().flat_map(|response| &mut response.submission.items) {
             item.content.layout = Layout::reflowed(item.content.as_text().unwrap_or_default());
@@ -155,7 +172,8 @@ fn zipped_list(
 ) -> Option<Vec<Response>> {
     let [only] = uploads else { return None };
     if responses::is_csv_or_tsv(Path::new(only.name())) {
-        return Some(responses::read(Table::parse(only.content.as_text()?), detector, lang));
+        let table = Table::parse(only.content.as_text()?);
+        return Some(read_list(table, only.content.stamp_encoding, detector, lang));
     }
     workbook_list(&mut only.content, detector, lang)
 }

@@ -2,7 +2,7 @@
 
 use super::{
     blackboard,
-    checksum::{self, crc},
+    checksum::{StampEncoding, crc},
     docx::{self, WordDocument},
     html,
     layout::Layout,
@@ -42,6 +42,8 @@ pub struct Content {
     pub body: Body,
     /// Changes when the student hands in something else.
     pub checksum: u32,
+    /// How the checksums of its parts are made, if it's a file that isn't Unicode.
+    pub stamp_encoding: Option<StampEncoding>,
     /// Whether the text is from a document that also has pictures.
     pub has_pictures: bool,
     /// How a Word document's lines were indented.
@@ -68,6 +70,7 @@ impl Content {
         Self {
             body,
             checksum: crc(bytes),
+            stamp_encoding: None,
             has_pictures: false,
             layout: Layout::default(),
             styled: None,
@@ -113,9 +116,9 @@ impl Content {
         }
 
         let mut content = Self::of_text_file(extension, &decoded.text);
-        if decoded.is_guess() {
-            content.checksum =
-                Self::of_text_file(extension, &checksum::stamped_text(bytes)).checksum;
+        content.stamp_encoding = StampEncoding::of(bytes, &decoded);
+        if let Some(encoding) = content.stamp_encoding {
+            content.checksum = Self::of_text_file(extension, &encoding.text(bytes)).checksum;
         }
         content
     }

@@ -8,6 +8,7 @@ mod xls_formats;
 pub use grid::Worksheet;
 
 use super::{
+    checksum::StampEncoding,
     html,
     table::{self, CELLS_MAX, Table},
 };
@@ -54,13 +55,21 @@ pub fn read(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
     if bytes.starts_with(b"%PDF") {
         return Err(no_workbook(lang));
     }
-    let text = fencelab_decode::text(bytes).map_err(|error| error.message(lang))?;
+    let decoded = fencelab_decode::decode(bytes);
+    let stamp_encoding = StampEncoding::of(bytes, &decoded);
+    let text = decoded.undamaged().map_err(|error| error.message(lang))?;
     let text = with_unix_line_ends(&text);
-    if html::is_html(&text) && text.contains("</") {
-        return web_page::read(&text, lang);
+    let mut sheets = if html::is_html(&text) && text.contains("</") {
+        web_page::read(&text, lang)?
+    } else {
+        let table = Table::parse_within_limits(&text, lang)?;
+        vec![Worksheet { name: String::new(), table, is_html: false, stamp_encoding: None }]
+    };
+
+    for sheet in &mut sheets {
+        sheet.stamp_encoding = stamp_encoding;
     }
-    let table = Table::parse_within_limits(&text, lang)?;
-    Ok(vec![Worksheet { name: String::new(), table, is_html: false }])
+    Ok(sheets)
 }
 
 /// The one sheet that could be meant, or `None` if there's none.
