@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// A suggested statement, to be added with [`crate::edit::insert`].
+/// A suggested statement, to be added with `edit::insert`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Suggestion {
     /// Its kind.

@@ -217,7 +217,7 @@ pub struct Report {
     pub is_program: bool,
     /// The text has `expect` lines. They're about its own order.
     pub has_expects: bool,
-    /// The names behind the ids here, and in a [`super::Fix`] of the same text.
+    /// The names behind the ids here, and in a remedy for the same text.
     pub cast: Cast,
     /// The slip that [`Self::reason`] is about.
     pub(crate) slip: Option<Slip>,

@@ -220,7 +220,7 @@ fn offer(cursor: &Cursor, around: Around, except: &[&str]) {
 
 fn rounds(cursor: &mut Cursor) -> Result<u32, ParseError> {
     cursor.complete_with(&["3"]);
-    Ok(cursor.count_up_to(REPEAT_MAX)?)
+    cursor.count_up_to(REPEAT_MAX)
 }
 
 fn colon(cursor: &mut Cursor) -> Result<(), ParseError> {
@@ -235,7 +235,7 @@ fn colon(cursor: &mut Cursor) -> Result<(), ParseError> {
         }
         "if" => Diagnostic::of_mistake(Mistake::InlineBlock, next).into(),
         word if word.is_empty() || STATEMENTS.contains(&word) => missing.with_fix(end, ":").into(),
-        _ if is_colon(cursor.peek_second()) => cursor.stray_piece().into(),
+        _ if is_colon(cursor.peek_second()) => cursor.stray_piece(),
         _ => missing.into(),
     })
 }

@@ -89,7 +89,7 @@ fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Parse
     let first = cursor.peek().span;
     let tries = cursor.eat("try");
     if tries && !spells(cursor.peek().text, "acquire") {
-        return Err(cursor.unknown_setting(&["acquire"]).into());
+        return Err(cursor.unknown_setting(&["acquire"]));
     }
     let start = *cursor;
     let word = cursor.accept(cursor.peek_keyword(&STATEMENTS));
@@ -132,7 +132,7 @@ pub(super) fn of_timelines(word: &str) -> Option<Mistake> {
 
 fn no_statement(cursor: Cursor, names: &SymbolTable) -> ParseError {
     if cursor.at_punctuation() {
-        return cursor.stray_piece().into();
+        return cursor.stray_piece();
     }
     let (first, second) = (cursor.peek(), cursor.after_name().peek());
     let goes_on =
@@ -155,7 +155,7 @@ fn no_statement(cursor: Cursor, names: &SymbolTable) -> ParseError {
         {
             Mistake::NameInFront
         }
-        None => return cursor.unknown_action(&STATEMENTS, &known).into(),
+        None => return cursor.unknown_action(&STATEMENTS, &known),
     };
     let found = Diagnostic::of_mistake(mistake, first);
     match goes_on {

@@ -163,6 +163,9 @@ test("the options in the address choose theme and workbench, and hide the outcom
   await expect(page.locator("[data-outcome]")).toBeHidden();
   await expect(page.locator(".fl-answers-part, .fl-water, .fl-value").locator("visible=true")).toHaveCount(0);
   await expect(page.getByRole("radiogroup")).toBeVisible();
+  await page.goto("/en/embed/02-timeline/seed/?workbench&verdict=hidden");
+  await expect(page.getByRole("textbox", { name: WORDS.en.text })).toBeVisible();
+  await expect(page.locator("[data-outcome]").locator("visible=true")).toHaveCount(0);
 });
 
 test("the options work in a sandbox, where scripts can't read the style sheet", async ({ page, course, baseURL }) => {
