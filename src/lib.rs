@@ -30,9 +30,9 @@
 //! tokens, retries, and backups. In the repository, `docs/library.md` walks through them, and then uses
 //! them in a unit test of a worker.
 //!
-//! The guarantee is that no write is applied to a row after one with a higher token, and nothing more.
-//! Until the store has *seen* 42, it accepts 41. So a holder that reads before it writes first *raises* the
-//! row's watermark, under a policy that lets it use its token again:
+//! The only guarantee is that a row gets no write after one with a higher token. The highest token that a row has
+//! seen is its *watermark*, and until that is 42, the store accepts 41. So a holder *raises* the watermark before it
+//! reads. It then needs a policy that lets it use its token again, such as [`Policy::Keyed`]:
 //!
 //! ```
 //! use fencelab::{Policy, Store, Token};
@@ -81,7 +81,7 @@
 //! ```
 //!
 //! To look at a run, call [`timeline::parse`] and [`run()`]. The [`Run`] has the [`sim::Event`]s, a [`verdict::Verdict`]
-//! on each property, and the [`verdict::Outcome`]. [`wording`] says them in Chinese or English.
+//! on each property, and the [`verdict::Outcome`]. [`wording`] turns them into sentences, in Chinese or English.
 //!
 //! # Trying every order
 //!

@@ -78,12 +78,30 @@ pub(super) fn harms_by_being_slow(run: &Run) -> bool {
 fn clocks_agree(timeline: &Timeline) -> bool {
     let Timeline { locks, clients, lines, .. } = timeline;
     let mut clocks = locks.iter().map(|it| it.clock).chain(clients.iter().map(|it| it.clock));
-    let is_set = |line: &Line| {
-        matches!(
-            line.statement,
-            Statement::ClientFault(_, ClientFault::Clock { .. })
-                | Statement::LockFault(_, LockFault::Clock { .. }, _)
-        )
+    let is_set = |line: &Line| match line.statement {
+        Statement::ClientFault(_, ClientFault::Clock { .. }) => true,
+        Statement::LockFault(_, fault, _) => moves_lease_end(fault),
+        _ => false,
     };
     clocks.all(|clock| clock == Clock::default()) && !lines.iter().any(is_set)
+}
+
+/// Whether this fault makes a lease end earlier or later than its length says. The explorer then can't assume that
+/// clocks agree.
+fn moves_lease_end(fault: LockFault) -> bool {
+    match fault {
+        LockFault::Clock { .. } => true,
+        // The search follows these by their own rules.
+        LockFault::NodeClock { .. }
+        | LockFault::NodeCrash { .. }
+        | LockFault::Failover { .. }
+        | LockFault::Revoke
+        | LockFault::Snapshot
+        | LockFault::Restore { .. }
+        | LockFault::Skip { .. }
+        | LockFault::Reset
+        | LockFault::Restart
+        | LockFault::Split
+        | LockFault::Heal => false,
+    }
 }

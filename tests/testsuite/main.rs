@@ -24,6 +24,7 @@ mod inserts;
 mod judgement;
 mod language;
 mod library;
+mod lock_faults;
 mod manual;
 mod messages;
 mod options;

@@ -108,5 +108,9 @@ fn every_word_that_is_offered_in_the_syntax_reference_says_what_it_does() {
             }
         }
     }
-    assert!(count > 500 && unexplained.is_empty(), "of {count}: {unexplained:?}");
+    assert!(count > 500, "only {count} words were offered");
+    assert!(
+        unexplained.is_empty(),
+        "add {unexplained:?} to web/playground/src/islands/lab/text/meanings.rs"
+    );
 }
