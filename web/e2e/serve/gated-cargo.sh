@@ -2,7 +2,7 @@
 # The cargo of `cargo xtask serve` while serve.spec.ts watches. All is compiled by then, so each stage would be over
 # before the test could see it. This script holds a stage back until the test creates the file with its name.
 case "$*" in
-  *fencelab-element*) gate=figure ;;
+  *fencelab-module-element*) gate=figure ;;
   *fencelab-site*) gate=pages ;;
   *) gate=. ;;
 esac
