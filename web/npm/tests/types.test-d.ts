@@ -152,7 +152,7 @@ flips(text, grips[0]);
 
 // Every order.
 const tried: Explored = explore(text, { faults: 1, inOrder: false, fix: true, onProgress: (states) => states < 1_000 });
-const examples = tried.answer === "broken" ? tried.broken.map(({ property, name }) => `${property} ${name.zh}`) : [];
+const examples = tried.answer === "broken" ? tried.broken.map(({ problem, name }) => `${problem} ${name.zh}`) : [];
 const better = tried.fix && run(tried.fix.text);
 // @ts-expect-error a number of faults isn't a switch
 explore(text, { faults: true });
