@@ -125,14 +125,11 @@ fn has_to_precede(earlier: &Statement, later: &Statement) -> bool {
     }
 }
 
-/// How often a client is denied the lock, although it has a line that doesn't ask first.
+/// How often a client is denied the lock, although it has a write that doesn't ask first. A job needs no such check,
+/// since a denied client skips it.
 fn ignored_denials(timeline: &Timeline, run: &Run) -> usize {
     let goes_on_regardless = |denied| {
-        timeline.lines.iter().any(|line| match &line.statement {
-            Statement::Do(client, Action::Write(_)) => *client == denied,
-            Statement::Do(client, Action::Work(job)) => *client == denied && !job.while_held,
-            _ => false,
-        })
+        timeline.lines.iter().any(|line| matches!(line.statement, Statement::Do(client, Action::Write(_)) if client == denied))
     };
     let denials = run.events.iter().filter(|event| {
         matches!(event.kind, EventKind::Denied { client, .. } if goes_on_regardless(client))

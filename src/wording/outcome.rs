@@ -321,9 +321,8 @@ pub fn outcome_in_short(outcome: Outcome, lang: Lang) -> &'static str {
         Outcome::GoalMissed { .. } => pick!(lang, zh: "不符合要求", en: "goal missed"),
         Outcome::Deadlock { .. } => pick!(lang, zh: "死锁", en: "deadlock"),
         Outcome::MisspeltName => pick!(lang, zh: "名字写错", en: "misspelt name"),
-        Outcome::Starved { .. } | Outcome::StuckLock { .. } => {
-            pick!(lang, zh: "拿不到锁", en: "lock stuck")
-        }
+        Outcome::Starved { .. } => pick!(lang, zh: "拿不到锁", en: "no turn"),
+        Outcome::StuckLock { .. } => pick!(lang, zh: "拿不到锁", en: "lock stuck"),
         Outcome::LateRefused { .. } => pick!(lang, zh: "已拦下", en: "blocked"),
         Outcome::CopyRefused { .. } => pick!(lang, zh: "已拦下", en: "copy blocked"),
         Outcome::GaveUp { .. } => pick!(lang, zh: "放弃写入", en: "gave up"),

@@ -204,3 +204,11 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_lease_gets_the_slider_if_a_denied_client_would_skip_its_job() {
+    let text = "lock L lease 30s\n0s A acquire\n0s A work 40s task daily\n\
+                35s B acquire\n35s B work 40s task daily";
+    assert_eq!(picked(text), Some((HandleKind::LeaseEnd, 0)));
+    assert!(reader_can_change_outcome(text));
+}
