@@ -109,7 +109,7 @@ test.describe("on a phone", () => {
     await lab.root.locator("[data-export=markdown]").tap();
     await expect(lab.root.locator(".fl-share-said")).toContainText("copied");
     expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-      `\`\`\`timeline\n${(await lab.text.inputValue()).replace("lease 30s", "lease 30s drag")}\`\`\`\n`,
+      `\`\`\`timeline\n${await lab.text.inputValue()}\`\`\`\n`,
     );
   });
 

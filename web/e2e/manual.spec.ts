@@ -65,8 +65,8 @@ test("the search finds the manual below the course's own hits, and works without
     await expect(page.locator(`.found li[lang=en] a[href*="/en/manual/${path}/"]`).first()).toBeVisible();
   }
 
-  await page.goto("/en/manual/?q=leases.acquire(now");
-  await expect(found.first()).toHaveText(/Upgrading/);
+  await page.goto("/en/manual/?q=restore_keeping_watermarks(%26store_backup");
+  await expect(found.first()).toHaveText(/The library/);
 
   await page.goto("/en/search/?q=watchdog");
   await expect(found.last()).toHaveText(/^Manual · /);

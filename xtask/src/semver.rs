@@ -9,7 +9,7 @@ use crate::{
 const VERSION: &str = "0.51.0";
 
 /// The last commit that changed the API on purpose. The changelog has the upgrade step.
-const BASELINE: &str = "2b34abdc9e93753903f5ce586906e26975870d71";
+const BASELINE: &str = "bab34b145a0a6fd9d30045099b336457a6892415";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {
