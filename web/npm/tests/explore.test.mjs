@@ -11,11 +11,11 @@ const fixed = read("tests/timelines/truths/02-lost-update.cured.tl");
 test("what can go wrong comes with a timeline that shows it, one that works, and a fix", () => {
   const it = explore(fenced, { fix: true });
   assert.equal(it.answer, "broken");
-  const [{ property, text, name }] = it.broken;
-  assert.equal(property, "acknowledged-write-lost");
-  assert.equal(it.worst.problem, property);
+  const [{ problem, text, name }] = it.broken;
+  assert.equal(problem, "acknowledged-write-lost");
+  assert.equal(it.worst.problem, problem);
   assert.match(name.zh, /\p{Script=Han}/u);
-  const isLost = (text) => run(text).verdicts.some((it) => it.property === property && !it.holds);
+  const isLost = (text) => run(text).verdicts.some((it) => it.property === problem && !it.holds);
   assert.ok(isLost(text));
   assert.ok(!isLost(it.near.text));
   assert.match(it.near.sentence.en, /earlier|later/);
