@@ -84,7 +84,7 @@ impl From<Words> for Problem {
 
 impl From<String> for Problem {
     fn from(message: String) -> Self {
-        Words::from(message).into()
+        Words::only(Lang::En, &message).into()
     }
 }
 

@@ -12,7 +12,7 @@ use super::{
     choose::{Choose, ChooseKind, ChooseOption},
     order::Order,
     quiz::{Kind, Question, Quiz},
-    texts::Texts,
+    texts::TextRole,
 };
 use crate::{
     grader::{
@@ -59,37 +59,6 @@ pub fn check(quiz: &Quiz, langs: &[Lang]) -> Vec<Problem> {
     problems.found
 }
 
-impl<'a> Texts<'a> {
-    fn of(question: &'a Question) -> Self {
-        let mut texts = Self { needed: vec![&question.stem], ..Self::default() };
-        let choices = question.choices();
-        texts.options.extend(choices.iter().map(|choice| &choice.text));
-        // A prediction is answered by the run.
-        if question.is_prediction() {
-            texts.optional.extend(choices.iter().map(|choice| &choice.feedback));
-            return texts;
-        }
-
-        texts.reasons.push(&question.explain);
-        match &question.kind {
-            Kind::Choose(_) => texts.reasons.extend(choices.iter().map(|choice| &choice.feedback)),
-            Kind::Claim(claim) => claim.list_texts(&mut texts),
-            Kind::Change(change) => {
-                texts.reasons.push(&change.smallest);
-                for option in change.controls.versions.iter().skip(1) {
-                    texts.options.push(&option.text);
-                    texts.optional.push(&option.feedback);
-                }
-            }
-            Kind::Order(order) => {
-                texts.needed.extend(order.steps.iter().map(|step| &step.text));
-                texts.optional.push(&order.hint);
-            }
-        }
-        texts
-    }
-}
-
 struct Problems<'a> {
     langs: &'a [Lang],
     found: Vec<Problem>,
@@ -116,19 +85,24 @@ impl Problems<'_> {
     }
 
     fn words(&mut self, path: &str, question: &Question) {
-        let Texts { needed, options, reasons, optional } = Texts::of(question);
-        let left_out = Words::default();
-        let given = reasons.iter().chain(&optional).filter(|words| ***words != left_out);
-        let mut all = needed.iter().chain(&options).chain(given);
-        let is_missing = all.any(|words| words.missing(self.langs).is_some());
+        let mut lacks_reason = false;
+        let mut is_missing = false;
+        let mut names_others = false;
+        for (role, words) in question.texts() {
+            let is_left_out = words == Words::default();
+            let needs_all_langs = match role {
+                TextRole::Needed | TextRole::Answer => true,
+                TextRole::Reason | TextRole::Optional => !is_left_out,
+                TextRole::Verbatim => false,
+            };
+            lacks_reason |= role == TextRole::Reason && is_left_out;
+            is_missing |= needs_all_langs && words.missing(self.langs).is_some();
+            names_others |= role == TextRole::Answer && is_about_the_others(&words);
+        }
 
-        self.add_if(reasons.contains(&&left_out), ProblemCode::NoFeedback, path);
+        self.add_if(lacks_reason, ProblemCode::NoFeedback, path);
         self.add_if(is_missing, ProblemCode::MissingWords, path);
-        self.add_if(
-            options.into_iter().any(is_about_the_others),
-            ProblemCode::AboutTheOthers,
-            path,
-        );
+        self.add_if(names_others, ProblemCode::AboutTheOthers, path);
         self.add_if(asks_for_not(&question.stem), ProblemCode::AsksForNot, path);
     }
 
@@ -242,13 +216,13 @@ impl Problems<'_> {
 /// "All of the above": learners can guess that without knowing anything.
 fn is_about_the_others(words: &Words) -> bool {
     let en = ["of the above", "of these", "both are right", "both are true", "neither of"];
-    has_any(&words.en.to_lowercase(), &en)
+    has_any(&words.in_lang(Lang::En).to_lowercase(), &en)
         || has_any(words.in_lang(Lang::Zh), &["以上", "都对", "都不对", "都错"])
 }
 
 /// "Which of these is not …?"
 fn asks_for_not(stem: &Words) -> bool {
-    let en = stem.en.to_lowercase();
+    let en = stem.in_lang(Lang::En).to_lowercase();
     let mut sentences = en.split_inclusive(['.', '?', ':']).map(str::trim_start);
     let is_negative = sentences.any(|sentence| {
         let asks_which = sentence.starts_with("which") || sentence.starts_with("what");

@@ -1,7 +1,7 @@
 //! What an option has, whichever way its question is graded.
 
+use super::texts::TextRole;
 use crate::text::Words;
-use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
 
 /// An option to choose.
@@ -19,12 +19,16 @@ pub struct Choice<Text = Words> {
     pub figure: Option<String>,
 }
 
-impl Choice {
-    pub(super) fn in_lang(&self, lang: Lang) -> Choice<String> {
+impl<Text> Choice<Text> {
+    pub(super) fn map<New>(
+        &self,
+        feedback_role: TextRole,
+        convert: &mut impl FnMut(TextRole, &Text) -> New,
+    ) -> Choice<New> {
         Choice {
             id: self.id.clone(),
-            text: self.text.to_lang(lang),
-            feedback: self.feedback.to_lang(lang),
+            text: convert(TextRole::Answer, &self.text),
+            feedback: convert(feedback_role, &self.feedback),
             belief: self.belief.clone(),
             figure: self.figure.clone(),
         }

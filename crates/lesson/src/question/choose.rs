@@ -1,11 +1,13 @@
 //! A question with options, of which a run or the author picks the right one.
 
-use super::choice::Choice;
+use super::{
+    choice::Choice,
+    texts::{TextRole, map_names},
+};
 use crate::{
     text::Words,
     timeline::{
         expect::holds,
-        names::names_in,
         setting::{facts_of, only_deciding},
     },
 };
@@ -14,10 +16,12 @@ use fencelab::{
     timeline::{ast::Timeline, parse},
     wording::Lang,
 };
+use serde::{Deserialize, Serialize};
 
 fencelab::words! {
     /// What the options of a question are.
-    #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+    #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
     pub enum ChooseKind;
 
     /// Answers to a question about a timeline.
@@ -34,7 +38,7 @@ fencelab::words! {
 }
 
 /// Options to choose from.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Choose<Text = Words> {
     /// What they are.
     pub kind: ChooseKind,
@@ -51,7 +55,7 @@ pub struct Choose<Text = Words> {
 }
 
 /// An option, with what makes it right or wrong.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ChooseOption<Text = Words> {
     /// What the reader sees.
     pub choice: Choice<Text>,
@@ -66,7 +70,8 @@ pub struct ChooseOption<Text = Words> {
 }
 
 /// What decides whether an option is right.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Key {
     /// These `expect` lines are true of its timeline, or of the question's.
     Expects(String),
@@ -120,6 +125,27 @@ impl<Text> Choose<Text> {
     pub fn all_expects(&self) -> String {
         self.options.iter().map(|option| option.key.expects()).collect::<Vec<_>>().join("\n")
     }
+
+    pub(super) fn map<New>(&self, convert: &mut impl FnMut(TextRole, &Text) -> New) -> Choose<New> {
+        // A prediction is answered by its run.
+        let is_prediction = self.kind == ChooseKind::Predict;
+        let feedback_role = if is_prediction { TextRole::Optional } else { TextRole::Reason };
+        let options = self.options.iter().map(|option| ChooseOption {
+            choice: option.choice.map(feedback_role, convert),
+            key: option.key.clone(),
+            timeline: option.timeline.clone(),
+            facts: convert(TextRole::Verbatim, &option.facts),
+            refute: option.refute.clone(),
+        });
+        Choose {
+            options: options.collect(),
+            kind: self.kind,
+            timeline: self.timeline.clone(),
+            names: map_names(&self.names, convert),
+            facts: convert(TextRole::Verbatim, &self.facts),
+            hides_picture: self.hides_picture,
+        }
+    }
 }
 
 /// The facts of a question and of each option, in one language.
@@ -146,7 +172,7 @@ impl Choose {
 
     /// `simplest` has its timelines without the settings that decide nothing.
     fn facts_in(&self, lang: Lang, simplest: &[Timeline]) -> ListedFacts {
-        let names = names_in(&self.names, lang);
+        let names = map_names(&self.names, &mut |_, name| name.to_lang(lang));
         let facts = |timeline: Timeline| facts_of(timeline, &names, lang);
         let gap = pick!(lang, zh: "", en: " ");
 
@@ -164,23 +190,5 @@ impl Choose {
         let deciding: Vec<_> = simplest.iter().cloned().flat_map(facts).collect();
         shared.retain(|fact| deciding.contains(fact));
         ListedFacts { shared: shared.join(gap), of_options }
-    }
-
-    pub(super) fn in_lang(&self, lang: Lang) -> Choose<String> {
-        let options = self.options.iter().map(|option| ChooseOption {
-            choice: option.choice.in_lang(lang),
-            key: option.key.clone(),
-            timeline: option.timeline.clone(),
-            facts: option.facts.to_lang(lang),
-            refute: option.refute.clone(),
-        });
-        Choose {
-            kind: self.kind,
-            timeline: self.timeline.clone(),
-            names: names_in(&self.names, lang),
-            facts: self.facts.to_lang(lang),
-            hides_picture: self.hides_picture,
-            options: options.collect(),
-        }
     }
 }

@@ -1,8 +1,7 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::{choice::Choice, fix::Fix, proof::Proof, texts::Texts};
+use super::{choice::Choice, fix::Fix, proof::Proof, texts::TextRole};
 use crate::text::{Colours, Words};
-use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
 
 /// What a colleague says about some code. A page gets each field that isn't skipped.
@@ -10,7 +9,7 @@ use serde::{Deserialize, Serialize};
 pub struct Claim<Text = Words> {
     /// The colleague's words.
     pub says: Text,
-    /// The listing. It may be empty.
+    /// The listing, without white space at its end. It may be empty.
     pub code: Text,
     /// The colours of the listing, in both languages.
     pub colours: Colours,
@@ -19,21 +18,18 @@ pub struct Claim<Text = Words> {
     /// The figure that follows the right answer, as `PAGE/NAME`.
     pub figure: Option<String>,
     /// Without such a figure, an order of the proof, as a timeline.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Text>,
     /// What makes up for a wrong claim, if its author has written that.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fix: Option<Box<Fix<Text>>>,
     /// What decides whether the colleague is right. Only the build has it.
     #[serde(skip)]
     pub proof: Proof,
-    /// One of them is right. In a page's data, they're the question's `choices`.
-    #[serde(skip)]
+    /// One of them is right.
     pub options: Vec<ClaimOption<Text>>,
 }
 
 /// A verdict on a claim, with its reason.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct ClaimOption<Text = Words> {
     /// The reason.
     pub choice: Choice<Text>,
@@ -58,41 +54,24 @@ impl<Text> Claim<Text> {
     pub fn has_right_verdict(&self, choice: &Choice<Text>) -> bool {
         self.option(choice).is_some_and(|option| option.agrees == self.is_true())
     }
-}
 
-impl Claim {
-    /// Hands its texts to the check for missing translations.
-    pub(super) fn list_texts<'a>(&'a self, texts: &mut Texts<'a>) {
-        // Without `..`, so that a new text isn't forgotten. A listing needs no translation.
-        #[rustfmt::skip]
-        let Self { says, options, fix, code: _, colours: _, is_pseudocode: _, figure: _, picture: _, proof: _ } = self;
-        texts.needed.push(says);
-        if let Some(fix) = fix {
-            fix.list_texts(texts);
-        }
-        for option in options {
+    pub(super) fn map<New>(&self, convert: &mut impl FnMut(TextRole, &Text) -> New) -> Claim<New> {
+        let options = self.options.iter().map(|option| {
             // After the right answer, the question's `explain` is enough.
-            let list = if option.is_right { &mut texts.optional } else { &mut texts.reasons };
-            list.push(&option.choice.feedback);
-        }
-    }
-
-    pub(super) fn in_lang(&self, lang: Lang) -> Claim<String> {
-        let options = self.options.iter().map(|option| ClaimOption {
-            choice: option.choice.in_lang(lang),
-            agrees: option.agrees,
-            is_right: option.is_right,
+            let feedback_role = if option.is_right { TextRole::Optional } else { TextRole::Reason };
+            let choice = option.choice.map(feedback_role, convert);
+            ClaimOption { choice, agrees: option.agrees, is_right: option.is_right }
         });
         Claim {
-            says: self.says.to_lang(lang),
-            code: self.code.in_lang(lang).trim_end().to_owned(),
+            options: options.collect(),
+            says: convert(TextRole::Needed, &self.says),
+            code: convert(TextRole::Verbatim, &self.code),
             colours: self.colours.clone(),
             is_pseudocode: self.is_pseudocode,
             figure: self.figure.clone(),
-            picture: self.picture.as_ref().map(|picture| picture.to_lang(lang)),
-            fix: self.fix.as_ref().map(|fix| Box::new(fix.in_lang(lang))),
+            picture: self.picture.as_ref().map(|picture| convert(TextRole::Verbatim, picture)),
+            fix: self.fix.as_ref().map(|fix| Box::new(fix.map(convert))),
             proof: self.proof.clone(),
-            options: options.collect(),
         }
     }
 }

@@ -1,8 +1,7 @@
 //! The fix of a wrong claim: a second claim about the changed code, which holds.
 
-use super::{proof::Proof, texts::Texts};
+use super::{proof::Proof, texts::TextRole};
 use crate::text::Words;
-use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
 
 /// What to change, and what that is good for. A page gets each field that isn't skipped.
@@ -21,7 +20,6 @@ pub struct Fix<Text = Words> {
     /// The figure of the same accident with the change, as `PAGE/NAME`.
     pub figure: Option<String>,
     /// Without such a figure, an order of the proof, as a timeline.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub picture: Option<Text>,
     /// What only the build has.
     #[serde(skip)]
@@ -41,21 +39,16 @@ pub struct FixEvidence {
     pub statements: Vec<Vec<String>>,
 }
 
-impl Fix {
-    pub(super) fn list_texts<'a>(&'a self, texts: &mut Texts<'a>) {
-        texts.needed.push(&self.promise);
-        texts.optional.push(&self.limit);
-    }
-
-    pub(super) fn in_lang(&self, lang: Lang) -> Fix<String> {
+impl<Text> Fix<Text> {
+    pub(super) fn map<New>(&self, convert: &mut impl FnMut(TextRole, &Text) -> New) -> Fix<New> {
         Fix {
-            patch: self.patch.to_lang(lang),
+            patch: convert(TextRole::Verbatim, &self.patch),
             is_pseudocode: self.is_pseudocode,
-            promise: self.promise.to_lang(lang),
-            limit: self.limit.to_lang(lang),
+            promise: convert(TextRole::Needed, &self.promise),
+            limit: convert(TextRole::Optional, &self.limit),
             link: self.link.clone(),
             figure: self.figure.clone(),
-            picture: self.picture.as_ref().map(|picture| picture.to_lang(lang)),
+            picture: self.picture.as_ref().map(|picture| convert(TextRole::Verbatim, picture)),
             evidence: self.evidence.clone(),
         }
     }

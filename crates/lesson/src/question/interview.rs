@@ -39,27 +39,30 @@ impl Interview<Words> {
     /// Its texts in one language.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> Interview<String> {
-        let text = |words: &Words| words.to_lang(lang);
-        let points = self.points.iter().map(|point| Point {
-            id: point.id.clone(),
-            text: text(&point.text),
-            misconception: point.misconception.clone(),
-            follow_up: text(&point.follow_up),
-            follow_up_answer: text(&point.follow_up_answer),
-            added_later: point.added_later,
-        });
-        Interview {
-            question: text(&self.question),
-            answer: text(&self.answer),
-            points: points.collect(),
-        }
+        self.map(|words| words.to_lang(lang))
     }
 
     /// All its texts.
-    pub fn words(&self) -> impl Iterator<Item = &Words> {
-        let points = self.points.iter();
-        let points =
-            points.flat_map(|point| [&point.text, &point.follow_up, &point.follow_up_answer]);
-        [&self.question, &self.answer].into_iter().chain(points)
+    #[must_use]
+    pub fn words(&self) -> Vec<&Words> {
+        let mut all = Vec::new();
+        self.map(|words| all.push(words));
+        all
+    }
+
+    fn map<'a, New>(&'a self, mut convert: impl FnMut(&'a Words) -> New) -> Interview<New> {
+        let points = self.points.iter().map(|point| Point {
+            id: point.id.clone(),
+            text: convert(&point.text),
+            misconception: point.misconception.clone(),
+            follow_up: convert(&point.follow_up),
+            follow_up_answer: convert(&point.follow_up_answer),
+            added_later: point.added_later,
+        });
+        Interview {
+            points: points.collect(),
+            question: convert(&self.question),
+            answer: convert(&self.answer),
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! A question, from its author's file to the screen. Each kind has a module, with its fields and its grading.
 //!
-//! `Text` is [`Words`](crate::Words) while the site is built, and a `String` in one language on a page.
+//! `Text` is [`Words`](crate::Words) while the site is built, and a `String` in a code block and on a page.
+//! A page gets these types as JSON, and `web/loader/islands/question.ts` declares what scripts read of that.
 
 mod change;
 mod check;
@@ -10,7 +11,6 @@ mod claim;
 mod fix;
 mod goal;
 pub mod interview;
-mod json;
 mod order;
 mod proof;
 mod quiz;
@@ -28,3 +28,4 @@ pub use goal::Goal;
 pub use order::{Order, Step};
 pub use proof::Proof;
 pub use quiz::{Answer, Kind, Question, Quiz};
+pub use texts::TextRole;

@@ -1,15 +1,18 @@
 //! Steps to put in order. Any order that meets the goal counts.
 
-use super::goal::{Goal, goals};
+use super::{
+    goal::{Goal, goals},
+    texts::{TextRole, map_names},
+};
 use crate::{
     text::Words,
-    timeline::{denied::denied_writes, expect::holds, names::names_in},
+    timeline::{denied::denied_writes, expect::holds},
 };
 use fencelab::{timeline::parse, wording::Lang};
 use serde::{Deserialize, Serialize};
 
 /// Steps to put in order. An order is a list of places in `steps`.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Order<Text = Words> {
     /// The lines above the steps.
     pub timeline: String,
@@ -77,6 +80,21 @@ impl<Text> Order<Text> {
     pub fn orders(&self) -> Vec<Vec<usize>> {
         orders_of(&self.listed())
     }
+
+    pub(super) fn map<New>(&self, convert: &mut impl FnMut(TextRole, &Text) -> New) -> Order<New> {
+        let steps = self.steps.iter().map(|step| Step {
+            id: step.id.clone(),
+            line: step.line.clone(),
+            text: convert(TextRole::Needed, &step.text),
+        });
+        Order {
+            steps: steps.collect(),
+            timeline: self.timeline.clone(),
+            names: map_names(&self.names, convert),
+            goal: self.goal.clone(),
+            hint: convert(TextRole::Optional, &self.hint),
+        }
+    }
 }
 
 fn orders_of(places: &[usize]) -> Vec<Vec<usize>> {
@@ -97,23 +115,6 @@ impl Order<String> {
     #[must_use]
     pub fn goals(&self, order: &[usize], lang: Lang) -> Vec<Goal> {
         goals(&self.shown_timeline(order), &self.timeline, &self.goal, &self.names, lang)
-    }
-}
-
-impl Order {
-    pub(super) fn in_lang(&self, lang: Lang) -> Order<String> {
-        let steps = self.steps.iter().map(|step| Step {
-            id: step.id.clone(),
-            line: step.line.clone(),
-            text: step.text.to_lang(lang),
-        });
-        Order {
-            timeline: self.timeline.clone(),
-            names: names_in(&self.names, lang),
-            goal: self.goal.clone(),
-            steps: steps.collect(),
-            hint: self.hint.to_lang(lang),
-        }
     }
 }
 

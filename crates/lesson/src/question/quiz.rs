@@ -6,6 +6,7 @@ use super::{
     choose::{Choose, ChooseKind},
     claim::Claim,
     order::Order,
+    texts::TextRole,
 };
 use crate::text::{Formatted, Passage, Words};
 use fencelab::wording::Lang;
@@ -13,8 +14,6 @@ use serde::{Deserialize, Serialize};
 
 /// A group of questions.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(bound(serialize = "Question<Text>: Serialize"))]
-#[serde(bound(deserialize = "Question<Text>: Deserialize<'de>"))]
 pub struct Quiz<Text = Words> {
     /// Its id within the lesson. A quiz that the page's script has put together has none.
     #[serde(default)]
@@ -24,7 +23,7 @@ pub struct Quiz<Text = Words> {
 }
 
 /// One question.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Question<Text = Words> {
     /// Answers are stored under it.
     pub id: String,
@@ -42,8 +41,10 @@ pub struct Question<Text = Words> {
     pub kind: Kind<Text>,
 }
 
-/// What a reader does with a question.
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// What a reader does with a question. JSON has it as `{ "claim": { … } }`. With the tag among the fields, serde would
+/// buffer each question, and an error couldn't name its field.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Kind<Text = Words> {
     /// Chooses an option.
     Choose(Choose<Text>),
@@ -82,20 +83,7 @@ impl Question {
     /// The question in one language.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> Question<String> {
-        Question {
-            id: self.id.clone(),
-            misconception: self.misconception.clone(),
-            stem: self.stem.to_lang(lang),
-            explain: self.explain.to_lang(lang),
-            is_retired: self.is_retired,
-            formatted: self.formatted.clone(),
-            kind: match &self.kind {
-                Kind::Choose(choose) => Kind::Choose(choose.in_lang(lang)),
-                Kind::Claim(claim) => Kind::Claim(claim.in_lang(lang)),
-                Kind::Change(change) => Kind::Change(change.in_lang(lang)),
-                Kind::Order(order) => Kind::Order(order.in_lang(lang)),
-            },
-        }
+        self.map(|_, words| words.to_lang(lang))
     }
 }
 
@@ -128,6 +116,54 @@ impl<Text> Question<Text> {
             formatted: Vec::new(),
             kind,
         }
+    }
+
+    /// Converts each of its texts. Two questions with the same parts get their calls in the same order.
+    pub fn map<New>(&self, mut convert: impl FnMut(TextRole, &Text) -> New) -> Question<New> {
+        // A prediction is answered by its run.
+        let explain_role = if self.is_prediction() { TextRole::Optional } else { TextRole::Reason };
+        Question {
+            id: self.id.clone(),
+            misconception: self.misconception.clone(),
+            stem: convert(TextRole::Needed, &self.stem),
+            explain: convert(explain_role, &self.explain),
+            is_retired: self.is_retired,
+            formatted: self.formatted.clone(),
+            kind: match &self.kind {
+                Kind::Choose(choose) => Kind::Choose(choose.map(&mut convert)),
+                Kind::Claim(claim) => Kind::Claim(claim.map(&mut convert)),
+                Kind::Change(change) => Kind::Change(change.map(&mut convert)),
+                Kind::Order(order) => Kind::Order(order.map(&mut convert)),
+            },
+        }
+    }
+
+    /// [`Self::map`] with a conversion that can fail.
+    ///
+    /// # Errors
+    /// The first error of `convert`.
+    pub fn try_map<New: Default, Error>(
+        &self,
+        mut convert: impl FnMut(TextRole, &Text) -> Result<New, Error>,
+    ) -> Result<Question<New>, Error> {
+        let mut first_error = None;
+        let converted = self.map(|role, text| {
+            convert(role, text).unwrap_or_else(|error| {
+                first_error.get_or_insert(error);
+                New::default()
+            })
+        });
+        first_error.map_or(Ok(converted), Err)
+    }
+
+    /// Returns all its texts, in the order of [`Self::map`].
+    pub fn texts(&self) -> Vec<(TextRole, Text)>
+    where
+        Text: Clone,
+    {
+        let mut texts = Vec::new();
+        self.map(|role, text| texts.push((role, text.clone())));
+        texts
     }
 
     /// How one of its texts is shown, if that has more Markdown than backticks.

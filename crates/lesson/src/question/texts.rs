@@ -1,14 +1,27 @@
-//! The texts of a question, as its check sees them.
+//! What the texts of a question are for.
+//!
+//! Each type with texts has a method `map`, which converts all of them and names each one's role. A new text field doesn't
+//! compile until it's there. Translating, pairing two languages, filling in facts and the check all go through `map`.
 
-use crate::text::Words;
+/// What the build asks of a text.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TextRole {
+    /// The author has to write it.
+    Needed,
+    /// An option's words, which are needed, and have to make sense without the other options.
+    Answer,
+    /// Says why. Leaving it out is bad style.
+    Reason,
+    /// The author may leave it out.
+    Optional,
+    /// Code, a name, or what the build has written. It gets no facts, and the quiz's check leaves it alone.
+    Verbatim,
+}
 
-/// Each text that is there needs all languages of the site.
-#[derive(Default)]
-pub struct Texts<'a> {
-    pub needed: Vec<&'a Words>,
-    /// Needed, and each has to stand by itself.
-    pub options: Vec<&'a Words>,
-    /// Leaving one out is bad style.
-    pub reasons: Vec<&'a Words>,
-    pub optional: Vec<&'a Words>,
+/// Converts what each name in a timeline is called.
+pub(super) fn map_names<Text, New>(
+    names: &[(String, Text)],
+    convert: &mut impl FnMut(TextRole, &Text) -> New,
+) -> Vec<(String, New)> {
+    names.iter().map(|(name, text)| (name.clone(), convert(TextRole::Verbatim, text))).collect()
 }

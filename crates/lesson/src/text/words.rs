@@ -26,6 +26,18 @@ impl Words {
         Self { zh: say(Lang::Zh), en: say(Lang::En) }
     }
 
+    /// A text that is only there in this language.
+    #[must_use]
+    pub fn only(lang: Lang, text: &str) -> Self {
+        Self::of(|own| if own == lang { text.to_owned() } else { String::new() })
+    }
+
+    /// A text that is the same in both languages, such as a timeline.
+    #[must_use]
+    pub fn alike(text: &str) -> Self {
+        Self::of(|_| text.to_owned())
+    }
+
     /// In this language or, if it isn't there, in the other one.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> &str {
@@ -70,16 +82,9 @@ pub fn code_spans(mut text: &str) -> impl Iterator<Item = (&str, bool)> {
     })
 }
 
-/// A text that doesn't say its language.
-impl From<String> for Words {
-    fn from(text: String) -> Self {
-        Self { zh: String::new(), en: text }
-    }
-}
-
-/// As lessons have it: `"…"`, or `{ zh = "…", en = "…" }`.
+/// As lessons have it: `"…"`, or `{ zh = "…", en = "…" }`. A plain text is read as English, so use [`Words::in_lang`].
 mod read {
-    use super::Words;
+    use super::{Lang, Words};
     use serde::{
         Deserialize, Deserializer,
         de::{Error, MapAccess, Visitor, value::MapAccessDeserializer},
@@ -103,7 +108,7 @@ mod read {
         }
 
         fn visit_str<E: Error>(self, text: &str) -> Result<Words, E> {
-            Ok(text.to_owned().into())
+            Ok(Words::only(Lang::En, text))
         }
 
         fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Words, A::Error> {
@@ -131,7 +136,7 @@ mod tests {
 
     #[test]
     fn a_text_in_one_language_is_enough_where_there_is_one() {
-        let plain = Words::from("a".to_owned());
+        let plain = Words::only(Lang::En, "a");
         assert_eq!(Lang::ALL.map(|lang| plain.in_lang(lang)), ["a", "a"]);
         assert_eq!(plain.missing(&[Lang::Zh]), None, "it doesn't say its language");
         assert_eq!(plain.missing(&Lang::ALL), Some(Lang::Zh));

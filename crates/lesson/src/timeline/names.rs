@@ -1,12 +1,6 @@
 //! Other names for what a timeline has, so that one text tells a concrete story in each language.
 
-use crate::text::Words;
-use fencelab::{ids::Cast, wording::Lang};
-
-/// What each name is called in one language.
-pub fn names_in(names: &[(String, Words)], lang: Lang) -> Vec<(String, String)> {
-    names.iter().map(|(old, new)| (old.clone(), new.to_lang(lang))).collect()
-}
+use fencelab::ids::Cast;
 
 /// Whether something in the timeline has this name.
 #[must_use]

@@ -5,7 +5,7 @@ use crate::{
     markdown::{Item, Node, NodeKind},
     mistake::Mistake,
 };
-use fencelab_lesson::{Formatted, Passage, Span, Words, bilingual};
+use fencelab_lesson::{Formatted, Passage, Span, bilingual};
 
 /// What readers see of these nodes.
 pub fn of(nodes: impl IntoIterator<Item = Node>) -> Result<Vec<Passage>, Mistake> {
@@ -97,7 +97,7 @@ pub fn plain(passages: &[Passage]) -> String {
 pub struct Texts(pub Vec<Formatted>);
 
 impl Texts {
-    pub fn add(&mut self, passages: Vec<Passage>) -> Words {
+    pub fn add(&mut self, passages: Vec<Passage>) -> String {
         let is_plain_span = |span: &Span| {
             !span.is_strong
                 && !span.is_emphasised
@@ -114,6 +114,6 @@ impl Texts {
         if !is_plain {
             self.0.push(Formatted { plain: plain.clone(), passages });
         }
-        plain.into()
+        plain
     }
 }

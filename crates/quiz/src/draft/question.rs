@@ -112,7 +112,8 @@ impl DraftClaim {
         let mut claim = Self { code: String::new(), language: String::new(), says, proof, fix };
         let listing = above.pop_if(|node| matches!(node.kind, NodeKind::Code(..)));
         if let Some(NodeKind::Code(fence, code)) = listing.map(|node| node.kind) {
-            claim.code = code;
+            // A stored answer has a checksum of the listing as it's trimmed here.
+            claim.code = code.trim_end().to_owned();
             claim.language = fence.language;
         }
         Ok(claim)

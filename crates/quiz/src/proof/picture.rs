@@ -13,10 +13,7 @@ use fencelab::{
     sim::EventKind,
     timeline::parse,
 };
-use fencelab_lesson::{
-    Words,
-    question::{FixEvidence, Proof},
-};
+use fencelab_lesson::question::{FixEvidence, Proof};
 
 /// For a wrong claim, a timeline as written if that shows the harm, and otherwise the explorer's failing order. For a
 /// right one, an order that holds. `None` if the harm has no timeline.
@@ -51,9 +48,9 @@ fn failing_order(tried: &Tried) -> Option<String> {
 
 /// The accident with the fix, as far as that allows. `accident` is the claim's picture.
 #[must_use]
-pub fn picture_of_fix(evidence: &FixEvidence, accident: Option<&Words>) -> String {
+pub fn picture_of_fix(evidence: &FixEvidence, accident: Option<&str>) -> String {
     let promise = Promise::of(evidence);
-    let replayed = accident.and_then(|accident| replayed(evidence, &accident.en));
+    let replayed = accident.and_then(|accident| replayed(evidence, accident));
     replayed
         .filter(|text| promise.applies_to(text) && !promise.is_broken_by(text))
         .unwrap_or_else(|| order_that_holds(&evidence.with))

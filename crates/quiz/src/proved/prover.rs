@@ -32,7 +32,7 @@ impl<'a> Prover<'a> {
     /// Gives a claim its proof and its picture, if the proof agrees with the key in `key_line`.
     pub fn prove_key(
         &mut self,
-        claim: &mut Claim,
+        claim: &mut Claim<String>,
         draft: &DraftProof,
         key_line: usize,
     ) -> Result<(), Mistake> {
@@ -52,18 +52,18 @@ impl<'a> Prover<'a> {
         } else {
             self.warnings.extend(doubts::goal_missed_in_turns(draft));
         }
-        claim.picture = picture.map(Words::from);
+        claim.picture = picture;
         Ok(())
     }
 
     /// Completes a fix, if its promise holds with it and fails without it, and it stops no work.
     pub fn prove_fix(
         &mut self,
-        fix: Fix,
+        fix: Fix<String>,
         draft: &DraftProof,
-        claim: &Claim,
+        claim: &Claim<String>,
         draft_of_claim: &DraftProof,
-    ) -> Result<Fix, Mistake> {
+    ) -> Result<Fix<String>, Mistake> {
         let untrue = |message| Err(Mistake::untrue(draft.line, message));
         if claim.is_true() {
             return untrue(bilingual!(
@@ -97,8 +97,8 @@ impl<'a> Prover<'a> {
         }
 
         self.pass_on_warnings(&mut tried, draft);
-        let picture = picture_of_fix(&evidence, claim.picture.as_ref());
-        Ok(Fix { picture: Some(picture.into()), evidence, ..fix })
+        let picture = picture_of_fix(&evidence, claim.picture.as_deref());
+        Ok(Fix { picture: Some(picture), evidence, ..fix })
     }
 
     /// Checks that a proof can be read, is small enough to search and to draw, and meets its own `expect` lines.

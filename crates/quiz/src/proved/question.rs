@@ -15,8 +15,8 @@ use fencelab_lesson::{
 /// A question, and where its block has it.
 #[derive(Clone, Debug)]
 pub struct PlacedQuestion {
-    /// Its texts don't say their language.
-    pub question: Question,
+    /// In the block's one language.
+    pub question: Question<String>,
     /// Whether its author has chosen its id.
     pub has_own_id: bool,
     /// Its first line, from 1.
@@ -56,12 +56,12 @@ pub fn question(
 fn choice(
     DraftOption { id, belief, spans, more, feedback, .. }: DraftOption,
     texts: &mut Texts,
-) -> Choice {
+) -> Choice<String> {
     let passages = [Passage::Paragraph { spans }].into_iter().chain(more).collect();
     Choice { id, text: texts.add(passages), feedback: texts.add(feedback), belief, figure: None }
 }
 
-fn plain_choice(options: Vec<DraftOption>, texts: &mut Texts) -> Choose {
+fn plain_choice(options: Vec<DraftOption>, texts: &mut Texts) -> Choose<String> {
     let options = options.into_iter().map(|option| {
         let key = Key::Marked(option.is_right);
         ChooseOption::new(choice(option, texts), key)
@@ -74,7 +74,7 @@ fn proved_claim(
     drafts: Vec<DraftOption>,
     texts: &mut Texts,
     prover: &mut Prover<'_>,
-) -> Result<Claim, Mistake> {
+) -> Result<Claim<String>, Mistake> {
     let key_line =
         drafts.iter().find(|option| option.is_right).map_or(proof.line, |option| option.line);
     let mut options = Vec::new();
@@ -91,7 +91,7 @@ fn proved_claim(
     let mut claim = Claim {
         says: texts.add(vec![Passage::Paragraph { spans: says }]),
         colours: Colours::of_comments(code.lines().chain(patched), &language),
-        code: code.into(),
+        code,
         is_pseudocode: true,
         options,
         ..Claim::default()
@@ -100,9 +100,9 @@ fn proved_claim(
 
     if let Some(DraftFix { patch, promise, limit, proof: with }) = fix {
         let written = Fix {
-            patch: patch.into(),
+            patch,
             is_pseudocode: true,
-            promise: plain(&promise).into(),
+            promise: plain(&promise),
             limit: texts.add(limit),
             ..Fix::default()
         };

@@ -10,7 +10,7 @@ const CHOICE: &str = "Who tells the holder?\n\n- [ ] The lock service\n- [x] Nob
 
 #[test]
 fn each_part_finds_its_field() {
-    let read = question(&readme()[0]).in_lang(Lang::En);
+    let read = question(&readme()[0]);
     assert_eq!(read.id, "q1");
     assert_eq!(read.stem, "A's lock lasts 10 s, and a process can be paused.");
     assert_eq!(read.explain, "Only the database can check at the moment of writing.");
@@ -21,8 +21,8 @@ fn each_part_finds_its_field() {
     assert!(course_beliefs(&[read], Lang::En)["renew-first"].belief.contains("renewed"));
 
     let claim = claim(&readme()[0]);
-    assert_eq!(claim.code.en, "if lock.renew():\n    save(price)\n");
-    assert!(claim.says.en.starts_with("We've just renewed"));
+    assert_eq!(claim.code, "if lock.renew():\n    save(price)");
+    assert!(claim.says.starts_with("We've just renewed"));
 }
 
 #[test]
@@ -63,8 +63,8 @@ fn a_heading_begins_a_question_and_can_name_it() {
     let ids: Vec<_> =
         questions.iter().map(|placed| (placed.question.id.as_str(), placed.line)).collect();
     assert_eq!(ids, [("lease", 1), ("Who_2", 7), ("q3", 12)]);
-    assert_eq!(questions[0].question.stem.en, "租约 Who tells the holder?");
-    assert_eq!(questions[1].question.stem.en, "Who tells the holder?");
+    assert_eq!(questions[0].question.stem, "租约 Who tells the holder?");
+    assert_eq!(questions[1].question.stem, "Who tells the holder?");
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn a_reason_keeps_its_first_signs() {
         ("No", ""),
     ] {
         let text = claim_with(&[("No. However A renews, its write can be late.", typed)]);
-        assert_eq!(claim(&text).options[1].choice.text.en, reason);
+        assert_eq!(claim(&text).options[1].choice.text, reason);
     }
 }
 
@@ -129,7 +129,7 @@ fn a_claim_without_a_proof_is_a_plain_question_with_a_warning() {
     let text = readme()[0].split("```timeline").next().map(str::to_owned).expect("its start");
     let block = read(&text).expect("no mistakes");
     assert!(told(&block.warnings).starts_with("8: this claim has no proof"));
-    assert_eq!(block.questions[0].question.choices()[0].text.en, "Yes. A has ten fresh seconds.");
+    assert_eq!(block.questions[0].question.choices()[0].text, "Yes. A has ten fresh seconds.");
 }
 
 #[test]
@@ -139,8 +139,8 @@ fn html_stays_text_and_no_link_runs_a_script() {
         CHOICE,
         &[("Who tells the holder?", "<script>\nx()\n</script>"), ("Nobody", html)],
     ));
-    assert_eq!(read_html.stem.en, "<script> x() </script>");
-    assert_eq!(read_html.choices()[1].text.en, html);
+    assert_eq!(read_html.stem, "<script> x() </script>");
+    assert_eq!(read_html.choices()[1].text, html);
 
     for (address, stays) in [
         ("https://example.org/a:b", true),
@@ -163,8 +163,8 @@ fn html_stays_text_and_no_link_runs_a_script() {
 fn a_stem_keeps_its_order_and_its_styles() {
     let stem = "一个**进程。**暂停\n了。\n\n```sh\nkill -STOP 7\n```\n\n3. Then\n\n> this\n\nWho?";
     let read = question(&CHOICE.replace("Who tells the holder?", stem));
-    assert_eq!(read.stem.en, "一个进程。暂停了。 `kill -STOP 7` Then this Who?");
-    let passages = read.format_of(&read.stem.en).expect("it has styles");
+    assert_eq!(read.stem, "一个进程。暂停了。 `kill -STOP 7` Then this Who?");
+    let passages = read.format_of(&read.stem).expect("it has styles");
     assert!(passages[0].spans()[1].is_strong);
     assert!(matches!(
         passages,

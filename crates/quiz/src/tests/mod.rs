@@ -25,13 +25,13 @@ fn claim_with(changes: &[(&str, &str)]) -> String {
     changed(&readme()[0], changes)
 }
 
-fn question(text: &str) -> Question {
+fn question(text: &str) -> Question<String> {
     let mut block = read(text).map_err(|mistakes| told(&mistakes)).expect(text);
     assert_eq!(told(&block.warnings), "");
     block.questions.remove(0).question
 }
 
-fn claim(text: &str) -> Claim {
+fn claim(text: &str) -> Claim<String> {
     let claim = match question(text).kind {
         Kind::Claim(claim) => Some(claim),
         _ => None,

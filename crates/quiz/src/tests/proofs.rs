@@ -22,7 +22,7 @@ fn with_fix(claim: &str, fence: &str, proof: &str) -> String {
 }
 
 fn picture(text: &str) -> String {
-    claim(text).picture.expect("a picture").en
+    claim(text).picture.expect("a picture")
 }
 
 #[test]
@@ -130,12 +130,12 @@ fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
         changed(&readme().join("\n"), &[("B's price.\n", "B's price.\n\nOne write a grant.\n")]);
     let fix = claim(&text).fix.expect("a fix");
     let added = "+    save(price, lock.number)  # grows with each holder. 0 rows: stop\n";
-    assert_eq!(fix.patch.en, format!(" if lock.renew():\n-    save(price)\n{added}"));
+    assert_eq!(fix.patch, format!(" if lock.renew():\n-    save(price)\n{added}"));
     assert_eq!(
-        [fix.promise.en, fix.limit.en],
+        [fix.promise, fix.limit],
         ["A still wakes up and writes, but never over B's price.", "One write a grant."]
     );
-    assert_eq!(fix.picture.expect("a picture").en, fix.evidence.with.text);
+    assert_eq!(fix.picture.expect("a picture"), fix.evidence.with.text);
 
     for (piece, by) in
         [(" if lock", "if lock"), ("```diff\n", "```diff\n--- a/x\n+++ b/x\n@@ -1 +1 @@\n")]
@@ -155,7 +155,7 @@ fn a_fix_shows_a_late_write_although_its_proof_has_none() {
     for (text, expected) in
         [(lucky, "expect S = \"price 95\""), (atomic, "expect non-holder-write-accepted violated")]
     {
-        let timeline = claim(&text).fix.and_then(|fix| fix.picture).expect("a picture").en;
+        let timeline = claim(&text).fix.and_then(|fix| fix.picture).expect("a picture");
         assert!(timeline.contains("pause") && !timeline.contains("pause 1s"), "{timeline}");
         assert_eq!(holds(&timeline, expected), Ok(true), "{timeline}");
     }

@@ -27,8 +27,7 @@ impl Reading {
             Ok(block) => block,
             Err(mistakes) => return Self { mistakes: remarks(&mistakes, lang), ..Self::default() },
         };
-        let questions: Vec<_> =
-            block.questions.iter().map(|placed| placed.question.in_lang(lang)).collect();
+        let questions: Vec<_> = block.questions.into_iter().map(|placed| placed.question).collect();
         let printed = (0..questions.len())
             .map(|place| PrintedQuestion::of(&questions, place, lang))
             .collect();

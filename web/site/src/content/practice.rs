@@ -39,22 +39,26 @@ pub fn variants(item: &Question<String>) -> Vec<Question<String>> {
 }
 
 fn variant(item: &Question<String>, factor: u32) -> Option<Question<String>> {
-    let mut new = item.clone();
-    let Kind::Choose(choose) = &mut new.kind else { return None };
-    if choose.kind == ChooseKind::Marked || item.is_retired {
+    let Kind::Choose(original) = &item.kind else { return None };
+    if original.kind == ChooseKind::Marked || item.is_retired {
         return None;
     }
 
-    let mut words = vec![&mut new.stem, &mut choose.facts, &mut new.explain];
+    let mut words: Vec<String> = item.texts().into_iter().map(|(_, text)| text).collect();
+    words.push(original.all_expects());
+    let scaled_words = |text: &str| scaled(text, factor).filter(|text| !spells_a_time(text));
+    let mut new = item.try_map(|_, text| scaled_words(text).ok_or(())).ok()?;
+    let Kind::Choose(choose) = &mut new.kind else { return None };
+
     let mut timelines = Vec::from_iter(&mut choose.timeline);
-    for ChooseOption { choice, key, timeline, facts, refute } in &mut choose.options {
+    for (option, before) in choose.options.iter_mut().zip(&original.options) {
+        let ChooseOption { choice, key, timeline, refute, .. } = option;
         // A figure of the course keeps its times, so the feedback on it can't have others.
-        if choice.figure.is_some() && scaled(&choice.feedback, factor)? != choice.feedback {
+        if choice.figure.is_some() && choice.feedback != before.choice.feedback {
             return None;
         }
-        words.extend([&mut choice.text, facts, &mut choice.feedback]);
         if let Key::Expects(lines) = key {
-            words.push(lines);
+            *lines = scaled_words(lines)?;
         }
         timelines.extend(timeline.iter_mut().chain(refute));
     }
@@ -76,9 +80,6 @@ fn variant(item: &Question<String>, factor: u32) -> Option<Question<String>> {
         {
             return None;
         }
-    }
-    for text in words {
-        *text = scaled(text, factor).filter(|it| !spells_a_time(it))?;
     }
     let key = |question: &Question<String>| -> Vec<bool> {
         question.choices().into_iter().map(|choice| question.is_right(choice)).collect()

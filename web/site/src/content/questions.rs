@@ -17,7 +17,8 @@ use fencelab::{timeline::parse, wording::Lang};
 use fencelab_lesson::{
     Words, bilingual, has_name,
     question::{
-        Change, Choice, Choose, ChooseKind, ChooseOption, Key, Kind, Order, Question, Quiz,
+        Change, Choice, Choose, ChooseKind, ChooseOption, Claim, Key, Kind, Order, Question, Quiz,
+        TextRole,
     },
 };
 use file::QuestionFile;
@@ -109,10 +110,8 @@ pub fn predict(
         choose.list_facts();
     }
 
-    let mut guess =
-        Question { stem: question, explain, ..Question::new(&id, Kind::Choose(choose)) };
-    fill_in(&mut guess, timelines, folder.langs).map_err(|why| why.at(place()))?;
-    Ok(guess)
+    let guess = Question { stem: question, explain, ..Question::new(&id, Kind::Choose(choose)) };
+    filled_in(&guess, timelines, folder.langs).map_err(|why| why.at(place()))
 }
 
 /// Reads a quiz, with the texts of its timelines.
@@ -149,7 +148,9 @@ fn question(
         Kind::Choose(Choose { names, .. })
         | Kind::Change(Change { names, .. })
         | Kind::Order(Order { names, .. }) => *names = all,
-        Kind::Claim(_) => {}
+        Kind::Claim(Claim { code, .. }) => {
+            *code = Words::of(|lang| code.in_lang(lang).trim_end().to_owned());
+        }
     }
     if let Kind::Choose(choose) = &mut question.kind
         && lists_facts
@@ -159,8 +160,7 @@ fn question(
 
     let timeline = question.timeline().cloned().unwrap_or_default();
     let timelines = BTreeMap::from([("it".to_owned(), timeline)]);
-    fill_in(&mut question, &timelines, folder.langs).map_err(|why| why.at(place()))?;
-    Ok(question)
+    filled_in(&question, &timelines, folder.langs).map_err(|why| why.at(place()))
 }
 
 fn uses_name(question: &Question, name: &str) -> bool {
@@ -182,41 +182,24 @@ pub fn timelines(question: &Question) -> Vec<String> {
     }
 }
 
-/// Fills numbers from runs into the texts of a question.
-fn fill_in(
-    question: &mut Question,
+/// Gives each text of a question its language, and fills in numbers from runs.
+fn filled_in(
+    question: &Question,
     timelines: &BTreeMap<String, String>,
     langs: &[Lang],
-) -> Result<(), Problem> {
-    // Where there's one language, a text may not say that it's in that.
-    let [zh, en] = match langs {
-        [only] => [*only; 2],
-        _ => [Lang::Zh, Lang::En],
-    };
-    let fill_all = |texts: Vec<&mut Words>| {
-        for words in texts {
-            words.zh = fill(&words.zh, timelines, zh)?;
-            words.en = fill(&words.en, timelines, en)?;
+) -> Result<Question, Problem> {
+    question.try_map(|role, written| {
+        // In a Chinese site, a plain text in TOML is Chinese.
+        let words = match langs {
+            [Lang::Zh] if written.zh.is_empty() => Words::only(Lang::Zh, written.in_lang(Lang::Zh)),
+            _ => written.clone(),
+        };
+        if role == TextRole::Verbatim {
+            return Ok(words);
         }
-        Ok::<(), Problem>(())
-    };
-
-    fill_all(vec![&mut question.stem, &mut question.explain])?;
-    for choice in question.choices_mut() {
-        fill_all(vec![&mut choice.text, &mut choice.feedback])?;
-    }
-    match &mut question.kind {
-        Kind::Choose(_) | Kind::Claim(_) => {}
-        Kind::Change(change) => {
-            fill_all(vec![&mut change.smallest])?;
-            for version in &mut change.controls.versions {
-                fill_all(vec![&mut version.text, &mut version.feedback])?;
-            }
-        }
-        Kind::Order(order) => {
-            fill_all(vec![&mut order.hint])?;
-            fill_all(order.steps.iter_mut().map(|step| &mut step.text).collect())?;
-        }
-    }
-    Ok(())
+        Ok(Words {
+            zh: fill(&words.zh, timelines, Lang::Zh)?,
+            en: fill(&words.en, timelines, Lang::En)?,
+        })
+    })
 }

@@ -11,29 +11,29 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    Passage, Words, bilingual,
-    question::{Claim, Kind, Question, Quiz},
+    Colours, Passage, Words, bilingual,
+    question::{Kind, Question, Quiz},
 };
 use fencelab_quiz::{Mistake, PlacedQuestion, QuizBlock, read_for_lesson};
 use std::collections::BTreeMap;
 
 /// The quizzes of a lesson's blocks.
 #[derive(Default)]
-pub struct BlockQuizzes {
-    quizzes: Vec<Quiz>,
+pub struct BlockQuizzes<Text = Words> {
+    quizzes: Vec<Quiz<Text>>,
     /// The file and line of each `QUIZ`, `QUESTION` and `QUESTION/OPTION`.
     places: BTreeMap<String, String>,
 }
 
 /// With two languages, each block is paired with the one in the same place of the other file. `prose` gets the warnings.
 pub fn read(lesson: &str, prose: &mut [Prose; 2], langs: &[Lang]) -> Result<BlockQuizzes, Problem> {
-    let mut each = Vec::new();
-    for lang in langs {
-        each.push(of_prose(lesson, &mut prose[*lang as usize])?);
+    if let [lang] = *langs {
+        let only = of_prose(lesson, &mut prose[lang as usize])?;
+        return Ok(only.converted(|question| question.map(|_, text| Words::only(lang, text))));
     }
-    let Some(mut english) = each.pop() else { return Ok(BlockQuizzes::default()) };
-    let Some(chinese) = each.pop() else { return Ok(english) };
 
+    let chinese = of_prose(lesson, &mut prose[Lang::Zh as usize])?;
+    let english = of_prose(lesson, &mut prose[Lang::En as usize])?;
     if let Some(place) =
         chinese.first_difference(&english).or_else(|| english.first_difference(&chinese))
     {
@@ -43,16 +43,11 @@ pub fn read(lesson: &str, prose: &mut [Prose; 2], langs: &[Lang]) -> Result<Bloc
         ))
         .at(place));
     }
-    let translations = chinese.quizzes.into_iter().flat_map(|quiz| quiz.items);
-    for (question, translation) in
-        english.quizzes.iter_mut().flat_map(|quiz| &mut quiz.items).zip(translations)
-    {
-        add_chinese(question, translation);
-    }
-    Ok(english)
+    let mut translations = chinese.quizzes.iter().flat_map(|quiz| &quiz.items);
+    Ok(english.converted(|question| paired(translations.next().unwrap_or(question), question)))
 }
 
-fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes, Problem> {
+fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Problem> {
     static READ: Memo<Result<QuizBlock, Vec<Mistake>>> = Memo::new();
     let mut read = BlockQuizzes::default();
     let mut warnings = Vec::new();
@@ -97,7 +92,7 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes, Problem> {
 }
 
 /// The quiz of a block that is in no lesson.
-pub fn alone(id: &str, text: &str) -> Result<Quiz, Mistake> {
+pub fn alone(id: &str, text: &str) -> Result<Quiz<String>, Mistake> {
     let block = fencelab_quiz::read(text).map_err(|mut mistakes| mistakes.remove(0))?;
     let mut items = Vec::new();
     for PlacedQuestion { mut question, language, .. } in block.questions {
@@ -108,18 +103,17 @@ pub fn alone(id: &str, text: &str) -> Result<Quiz, Mistake> {
 }
 
 /// Adds what only a site has: a topic for the review, and the colours of code.
-fn complete(question: &mut Question, language: &str) {
+fn complete(question: &mut Question<String>, language: &str) {
     let belief = question.choices().into_iter().find_map(|choice| choice.belief.clone());
     question.misconception = belief.unwrap_or_else(|| question.id.clone());
 
     let Kind::Claim(claim) = &mut question.kind else { return };
-    let patch = claim.fix.iter().flat_map(|fix| fix.patch.en.lines());
+    let patch = claim.fix.iter().flat_map(|fix| fix.patch.lines());
     let patched: String = patch.flat_map(|line| [&line[1..], "\n"]).collect();
-    claim.colours =
-        highlight::of_listings([(claim.code.en.as_str(), language), (&patched, language)]);
+    claim.colours = highlight::of_listings([(claim.code.as_str(), language), (&patched, language)]);
 }
 
-fn relative_link(question: &Question) -> Option<Problem> {
+fn relative_link(question: &Question<String>) -> Option<Problem> {
     let passages = question.formatted.iter().flat_map(|text| &text.passages);
     let mut links = passages.flat_map(Passage::spans).filter_map(|span| span.link.as_ref());
     let link = links.find(|link| !link.contains(':'))?;
@@ -145,6 +139,16 @@ impl BlockQuizzes {
         }
         Ok(self.places)
     }
+}
+
+impl BlockQuizzes<String> {
+    fn converted(self, mut convert: impl FnMut(&Question<String>) -> Question) -> BlockQuizzes {
+        let quizzes = self
+            .quizzes
+            .into_iter()
+            .map(|Quiz { id, items }| Quiz { id, items: items.iter().map(&mut convert).collect() });
+        BlockQuizzes { quizzes: quizzes.collect(), places: self.places }
+    }
 
     /// The place of the first quiz or question that the other language doesn't have alike.
     fn first_difference(&self, other: &Self) -> Option<&String> {
@@ -165,57 +169,25 @@ fn ids(quiz: &Quiz) -> impl Iterator<Item = &String> {
 }
 
 /// A question without all that may differ between languages.
-fn structure(question: &Question) -> Question {
-    let mut bare = Question { formatted: Vec::new(), ..question.clone() };
-    for text in texts(&mut bare) {
-        *text = Words::default();
-    }
+fn structure(question: &Question<String>) -> Question<()> {
+    let mut bare = Question { formatted: Vec::new(), ..question.map(|_, _| ()) };
     if let Kind::Claim(claim) = &mut bare.kind {
-        let options = std::mem::take(&mut claim.options);
-        *claim =
-            Claim { options, fix: claim.fix.as_ref().map(|_| Box::default()), ..Claim::default() };
+        claim.colours = Colours::default();
+        claim.proof = Default::default();
+        claim.fix.iter_mut().for_each(|fix| fix.evidence = Default::default());
     }
     bare
 }
 
-/// Both questions have the same [`structure`].
-fn add_chinese(question: &mut Question, mut chinese: Question) {
-    question.formatted.append(&mut chinese.formatted);
-    for (text, translation) in texts(question).into_iter().zip(texts(&mut chinese)) {
-        text.zh = std::mem::take(&mut translation.en);
-    }
+/// One question in both languages. The two have the same [`structure`], so their texts come in the same order.
+fn paired(chinese: &Question<String>, english: &Question<String>) -> Question {
+    let mut translations = chinese.texts().into_iter().map(|(_, text)| text);
+    let mut question =
+        english.map(|_, en| Words { zh: translations.next().unwrap_or_default(), en: en.clone() });
 
-    let (Kind::Claim(claim), Kind::Claim(mut translation)) = (&mut question.kind, chinese.kind)
-    else {
-        return;
-    };
-    claim.colours.0.append(&mut translation.colours.0);
-    let own_fix = claim.fix.iter_mut().flat_map(|fix| &mut fix.picture);
-    let other_fix = translation.fix.into_iter().flat_map(|fix| fix.picture);
-    for (picture, other) in
-        claim.picture.iter_mut().zip(translation.picture).chain(own_fix.zip(other_fix))
-    {
-        picture.zh = other.en;
+    question.formatted.extend_from_slice(&chinese.formatted);
+    if let (Kind::Claim(claim), Kind::Claim(translation)) = (&mut question.kind, &chinese.kind) {
+        claim.colours.0.extend_from_slice(&translation.colours.0);
     }
-}
-
-/// All texts that a block gives a question, apart from its pictures.
-fn texts(Question { stem, explain, kind, .. }: &mut Question) -> Vec<&mut Words> {
-    let mut texts = vec![stem, explain];
-    let mut choices = Vec::new();
-    match kind {
-        Kind::Claim(Claim { says, code, fix, options, .. }) => {
-            texts.extend([says, code]);
-            texts.extend(
-                fix.iter_mut().flat_map(|fix| [&mut fix.patch, &mut fix.promise, &mut fix.limit]),
-            );
-            choices.extend(options.iter_mut().map(|option| &mut option.choice));
-        }
-        Kind::Choose(choose) => {
-            choices.extend(choose.options.iter_mut().map(|option| &mut option.choice))
-        }
-        Kind::Change(_) | Kind::Order(_) => {}
-    }
-    texts.extend(choices.into_iter().flat_map(|choice| [&mut choice.text, &mut choice.feedback]));
-    texts
+    question
 }

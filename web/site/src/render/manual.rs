@@ -84,7 +84,7 @@ fn quiz(text: &str, fence: usize, page: &ManualPage, book: &Book) -> Result<Mark
     let quiz = quiz_blocks::alone(&name, text)
         .map_err(|mistake| Problem::new(mistake.message).at(page.place(fence + mistake.line)))?;
 
-    let mut data = QuizData::new(&name, quiz.in_lang(LANG), LANG);
+    let mut data = QuizData::new(&name, quiz, LANG);
     feedback::add_to(&mut data, book)?;
     // Somebody who tries a wrong option here doesn't hold its belief, so it moves no card.
     data.topics.clear();

@@ -1,8 +1,11 @@
 //! Quizzes that stand in a lesson's prose as code blocks.
 
 use super::{built, problems_of, put, scratch};
+use crate::{Author, content::book::Book};
+use fencelab::wording::Lang;
+use fencelab_lesson::Words;
 use serde_json::Value;
-use std::path::PathBuf;
+use std::{fs, path::PathBuf};
 
 const RENEWED: &str = include_str!("../../../../tests/cases/quizzes/renewed.right.md");
 const WRONG_KEY: &str = include_str!("../../../../tests/cases/quizzes/renewed.wrong.md");
@@ -38,7 +41,7 @@ fn a_block_is_a_quiz_with_its_embeds_and_its_review() {
     assert!(site["en/review/review.json"].contains("01-first-q1"));
 
     let data: Value = serde_json::from_str(&site["en/01-first/quiz-quiz-1.json"]).expect("JSON");
-    let picture = &data["quiz"]["items"][0]["claim"]["picture"];
+    let picture = &data["quiz"]["items"][0]["kind"]["claim"]["picture"];
     assert!(picture.as_str().is_some_and(|text| text.contains("pause 15s")));
     assert!(data["beliefs"]["renew-first"].is_object());
 }
@@ -83,4 +86,18 @@ fn two_languages_share_one_question() {
             "{found}"
         );
     }
+}
+
+#[test]
+fn a_chinese_site_has_chinese_questions_from_blocks_and_from_toml() {
+    let lessons =
+        lesson("block-chinese", &["", &RENEWED.replace("A's lock", "A的锁")]).join("lessons");
+    fs::remove_file(lessons.join("01-first/en.md")).expect("removed");
+    let quiz = "[[quiz]]\nid = 'q'\n[[quiz.items]]\nid = 'who'\nstem = '谁？'\nchoices = []";
+    put(&lessons.join("01-first/lesson.toml"), format!("title = '锁'\ndescription = '锁'\n{quiz}"));
+
+    let book = Book::read(&lessons, Author::Anybody).expect("the lesson");
+    let stems: Vec<_> = book.lessons[0].items().map(|question| &question.stem).collect();
+    assert_eq!(*stems[0], Words::only(Lang::Zh, "谁？"));
+    assert!(stems[1].zh.starts_with("A的锁") && stems[1].en.is_empty(), "{stems:?}");
 }

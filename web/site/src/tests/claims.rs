@@ -153,8 +153,8 @@ fn an_own_belief_comes_first_and_can_list_its_options() {
     assert_eq!(belief["belief"], "I've just renewed, so I'm safe");
     assert_eq!(belief["section"]["address"], "01-first/#why");
     assert_eq!(belief["section"]["title"], "Why not renew?");
-    let choices = data["quiz"]["items"][0]["choices"].as_array().expect("choices");
-    for choice in choices {
+    let options = data["quiz"]["items"][0]["kind"]["claim"]["options"].as_array().expect("options");
+    for choice in options.iter().map(|option| &option["choice"]) {
         assert_eq!(choice["belief"] == "renew-first", choice["id"] == "fresh");
     }
 }
@@ -201,7 +201,7 @@ fn without_a_figure_the_proof_is_the_picture() {
         let changes = [no_figure, (PROOF, proof)];
         assert_eq!(problems("pictured", &changes), "");
         let data = quiz_data(&lessons("pictured", &changes));
-        let timeline = data["quiz"]["items"][0]["claim"]["picture"].to_string();
+        let timeline = data["quiz"]["items"][0]["kind"]["claim"]["picture"].to_string();
         assert!(timeline.contains(shown) && !timeline.contains("worker"), "{timeline}");
     }
     let sql = problems("pictured", &[no_figure, (PROOF, "proof = 'oversold.sql'")]);

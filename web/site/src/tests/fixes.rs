@@ -186,7 +186,7 @@ fn a_right_claim_has_no_fix() {
 fn fix_on_page(folder: &Path) -> (Value, Value) {
     let data: Value =
         serde_json::from_str(&built(folder)["en/01-first/quiz-check.json"]).expect("JSON");
-    (data["quiz"]["items"][0]["claim"]["fix"].clone(), data["figures"].clone())
+    (data["quiz"]["items"][0]["kind"]["claim"]["fix"].clone(), data["figures"].clone())
 }
 
 #[test]

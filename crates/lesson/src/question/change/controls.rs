@@ -16,7 +16,6 @@ pub struct Controls<T> {
     /// The timeline that the reader starts with, and then one for each option.
     pub versions: Vec<Version<T>>,
     /// Whether a typed text counts only if the controls lead to it, too.
-    #[serde(default)]
     pub closed: bool,
     /// The end of an axis with room for all versions.
     pub end: Ms,

@@ -1,12 +1,17 @@
 //! The fields of an exercise.
 
 use super::controls::{Controls, Version};
-use crate::{text::Words, timeline::names::names_in};
+use crate::{
+    question::texts::{TextRole, map_names},
+    text::Words,
+};
 use fencelab::wording::Lang;
+use serde::{Deserialize, Serialize};
 
 fencelab::words! {
     /// What the changed timeline has to show.
-    #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+    #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
     pub enum ChangeKind;
 
     /// Something goes wrong.
@@ -19,7 +24,7 @@ fencelab::words! {
 }
 
 /// A timeline to change until it meets a goal.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Change<Text = Words> {
     /// What the change is for.
     pub kind: ChangeKind,
@@ -43,23 +48,36 @@ impl Change {
     /// The exercise in one language.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> Change<String> {
+        self.map(&mut |_, words| words.to_lang(lang))
+    }
+}
+
+impl<Text> Change<Text> {
+    pub(in crate::question) fn map<New>(
+        &self,
+        convert: &mut impl FnMut(TextRole, &Text) -> New,
+    ) -> Change<New> {
         let Controls { versions, closed, end } = &self.controls;
-        let versions = versions.iter().map(|version| Version {
-            text: version.text.to_lang(lang),
-            timeline: version.timeline.clone(),
-            drag: version.drag,
-            feedback: version.feedback.to_lang(lang),
-            unproved: version.unproved.to_lang(lang),
+        let versions = versions.iter().enumerate().map(|(place, version)| {
+            // The first version is the start, which is no option.
+            let role = if place == 0 { TextRole::Optional } else { TextRole::Answer };
+            Version {
+                text: convert(role, &version.text),
+                timeline: version.timeline.clone(),
+                drag: version.drag,
+                feedback: convert(TextRole::Optional, &version.feedback),
+                unproved: convert(TextRole::Verbatim, &version.unproved),
+            }
         });
         Change {
+            controls: Controls { versions: versions.collect(), closed: *closed, end: *end },
             kind: self.kind,
             timeline: self.timeline.clone(),
-            names: names_in(&self.names, lang),
+            names: map_names(&self.names, convert),
             goal: self.goal.clone(),
             keep: self.keep.clone(),
             solution: self.solution.clone(),
-            smallest: self.smallest.to_lang(lang),
-            controls: Controls { versions: versions.collect(), closed: *closed, end: *end },
+            smallest: convert(TextRole::Reason, &self.smallest),
         }
     }
 }

@@ -6,13 +6,10 @@ use crate::question::{ChangeKind, Choice, Key, Step};
 const STALE: &str = include_str!("../../../../../tests/timelines/ok/seed.tl");
 const HEADER: &str = "lock L\nstore S accepts any\n";
 
-fn words(text: &str) -> Words {
-    Words { zh: text.to_owned(), en: text.to_owned() }
-}
-
 fn choice(id: &str, expects: &str, refute: Option<&str>) -> ChooseOption {
-    let text = words("an answer");
-    let choice = Choice { id: id.to_owned(), text, feedback: words("why"), ..Choice::default() };
+    let text = Words::alike("an answer");
+    let choice =
+        Choice { id: id.to_owned(), text, feedback: Words::alike("why"), ..Choice::default() };
     ChooseOption { refute: refute.map(str::to_owned), ..ChooseOption::new(choice, key(expects)) }
 }
 
@@ -21,8 +18,8 @@ fn key(expects: &str) -> Key {
 }
 
 fn item(kind: Kind) -> Question {
-    let stem = words("What becomes of A's write?");
-    Question { stem, explain: words("because"), ..Question::new("late", kind) }
+    let stem = Words::alike("What becomes of A's write?");
+    Question { stem, explain: Words::alike("because"), ..Question::new("late", kind) }
 }
 
 fn choose(kind: ChooseKind, options: Vec<ChooseOption>) -> Question {
@@ -54,7 +51,7 @@ fn change() -> Change {
         goal: "expect acknowledged-write-lost violated".to_owned(),
         keep: vec!["A pause".to_owned()],
         solution: STALE.replace("token > seen", "any"),
-        smallest: words("one word"),
+        smallest: Words::alike("one word"),
         ..Change::default()
     }
 }
@@ -69,7 +66,7 @@ fn order(steps: &[&str]) -> Order {
     let step = |line: &&str| Step {
         id: (*line).to_owned(),
         line: (*line).to_owned(),
-        text: words("a step"),
+        text: Words::alike("a step"),
     };
     Order {
         timeline: HEADER.to_owned(),
@@ -105,13 +102,19 @@ fn each_problem_of_a_choice_is_found() {
     assert_eq!(spoilt(|all| all[1].refute = None), [P::NoRefutation]);
     let without_check = STALE.replace("token > seen", "any");
     assert_eq!(spoilt(|all| all[1].refute = Some(without_check)), [P::RefutesNothing]);
-    assert_eq!(spoilt(|all| all[0].choice.text = words(&"long".repeat(9))), [P::LengthsDiffer; 2]);
+    assert_eq!(
+        spoilt(|all| all[0].choice.text = Words::alike(&"long".repeat(9))),
+        [P::LengthsDiffer; 2]
+    );
     let many = |all: &mut Vec<ChooseOption>| {
         all.extend(["b", "c", "d"].map(|id| choice(id, "expect A accepted", Some(STALE))));
     };
     assert_eq!(spoilt(many), [P::TooManyWrongAnswers]);
     assert_eq!(spoilt(|all| all.truncate(1)), [P::OneAnswer]);
-    assert_eq!(spoilt(|all| all[1].choice.text = words("all of the above")), [P::AboutTheOthers]);
+    assert_eq!(
+        spoilt(|all| all[1].choice.text = Words::alike("all of the above")),
+        [P::AboutTheOthers]
+    );
     assert_eq!(
         spoilt(|all| all[1].choice.text.zh = "以上都是这样的".to_owned()),
         [P::AboutTheOthers]
@@ -154,7 +157,9 @@ fn a_prediction_needs_no_refutation_and_no_feedback() {
     }
     let mut item = choose(ChooseKind::Predict, choices);
     item.explain = Words::default();
-    assert_eq!(found(item), []);
+    assert_eq!(found(item.clone()), []);
+    item.explain = Words::only(Lang::En, "because");
+    assert_eq!(found(item), [ProblemCode::MissingWords]);
 }
 
 #[test]

@@ -207,7 +207,6 @@ impl QuestionFile {
     ) -> Result<Choose, Problem> {
         let kind = match (kind, timeline.as_deref()) {
             (ChooseKind::Answer, None) => ChooseKind::Marked,
-            // A page's data couldn't tell it from none.
             (ChooseKind::Answer, Some("")) => {
                 let message = bilingual!(
                     zh: "这道题的时间线是空的：写上内容，或者删掉timeline",
@@ -247,7 +246,11 @@ impl QuestionFile {
             colours: highlight::of_listings(listings.map(|listing| (listing, language.as_str()))),
             code,
             is_pseudocode: !(proof.is_sql && has_run),
-            picture: if self.figure.is_none() { picture_of(&proof).map(Words::from) } else { None },
+            picture: if self.figure.is_none() {
+                picture_of(&proof).as_deref().map(Words::alike)
+            } else {
+                None
+            },
             figure: self.figure.take(),
             fix: None,
             proof,

@@ -64,8 +64,8 @@ impl FixFile {
         }
 
         let needs_picture = self.figure.is_none() && !evidence.with.is_sql;
-        let picture =
-            needs_picture.then(|| picture_of_fix(&evidence, claim.picture.as_ref()).into());
+        let accident = claim.picture.as_ref().map(|picture| picture.in_lang(Lang::En));
+        let picture = needs_picture.then(|| Words::alike(&picture_of_fix(&evidence, accident)));
         let patch = |lang| whole_diff(claim.code.in_lang(lang), self.code.in_lang(lang));
         claim.fix = Some(Box::new(Fix {
             patch: Words::of(patch),
