@@ -19,7 +19,7 @@ let rounds = 0;
 
 // Replaces the questions of the review page, and returns their island.
 export async function practice(): Promise<Island | undefined> {
-  const answer = await fetch("review.json");
+  const answer = await fetch("review.json", { cache: "no-cache" });
   if (!answer.ok) throw new Error(`review.json: ${answer.status}`);
   const { variants, quiz, ...props } = (await answer.json()) as Questions;
   const round = nextRound();

@@ -47,9 +47,10 @@ function read(element: HTMLElement): Props | undefined {
   return data ? (JSON.parse(data) as Props) : undefined;
 }
 
-// The same from a file, if it's too much for the page.
+// The same from a file, if it's too much for the page. The file's name has no hash, and an earlier release's data may not
+// fit these scripts, so the browser has to ask whether its copy is current.
 async function fetchProps(address: string): Promise<Props> {
-  const answer = await fetch(address);
+  const answer = await fetch(address, { cache: "no-cache" });
   if (!answer.ok) throw new Error(`${address}: ${answer.status}`);
   return (await answer.json()) as Props;
 }
