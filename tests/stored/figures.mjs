@@ -2,14 +2,14 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** The data of each page below `embed/`, with the end of its address: `02-timeline/seed`. */
+/** The data of each page below `embed/`, between the end of its address (`02-timeline/seed`) and its HTML. */
 export function embeds(site, lang) {
   const folder = join(site, lang, "embed");
   const pages = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith("/index.html"));
   return pages.sort().map((page) => {
     const html = readFileSync(join(folder, page), "utf8");
     const data = JSON.parse(/<script type="application\/json">(.*?)<\/script>/s.exec(html)[1]);
-    return [page.replace("/index.html", ""), data];
+    return [page.replace("/index.html", ""), data, html];
   });
 }
 

@@ -4,9 +4,9 @@ import { embeds, story } from "./figures.mjs";
 /** By the end of their address: `02-timeline/asked-first`. `run` is the npm package's. Options are dealt anew, so they're sorted. */
 export function questions(site, lang, run) {
   const found = {};
-  for (const [name, data] of embeds(site, lang)) {
+  for (const [name, data, html] of embeds(site, lang)) {
     const [item] = data.quiz?.items ?? [];
-    if (item) found[name] = describeItem(item, run);
+    if (item) found[name] = { id: item.id, kind: publishedKind(item, html), ...describeKind(item.kind, run) };
     if (data.level) found[name] = describeLevel(data.level);
     if (data.challenge) found[name] = { id: data.challenge.id, exercise: data.challenge.exercise };
   }
@@ -17,8 +17,9 @@ export function questions(site, lang, run) {
 export function beliefs(site, lang) {
   const found = {};
   for (const [name, data] of embeds(site, lang)) {
-    for (const { id, belief } of data.quiz?.items[0]?.choices ?? []) {
-      if (belief) found[`${name}/${id}`] = belief;
+    const { choose, claim } = data.quiz?.items[0]?.kind ?? {};
+    for (const { choice } of (choose ?? claim)?.options ?? []) {
+      if (choice.belief) found[`${name}/${choice.id}`] = choice.belief;
     }
   }
   return found;
@@ -26,25 +27,22 @@ export function beliefs(site, lang) {
 
 const sortedIds = (options) => options.map((option) => option.id).sort();
 
-function describeItem(item, run) {
-  const common = { id: item.id, kind: item.kind, story: story(item.timeline) };
-  // Where the reader changes a timeline or orders its steps, any answer that meets the goal is right.
-  if (item.choices.length === 0)
-    return { ...common, options: sortedIds(item.steps), goal: item.goal.trim(), keep: item.keep };
+/** What the page and its events call the question's kind. */
+const publishedKind = ({ id }, html) => new RegExp(`data-item="${id}" data-kind="(.+?)"`).exec(html)[1];
 
-  // An author's question may have no timeline at all. Then its right option is marked.
-  if (!item.claim && !item.timeline && item.choices.every((choice) => !choice.timeline)) {
-    return {
-      ...common,
-      options: sortedIds(item.choices),
-      key: sortedIds(item.choices.filter((choice) => choice.claim === "right")),
-    };
+function describeKind({ choose, claim, change, order }, run) {
+  // Where the reader changes a timeline or orders its steps, any answer that meets the goal is right.
+  if (change || order) {
+    const { timeline, goal, steps = [], keep = [] } = change ?? order;
+    return { story: story(timeline), options: sortedIds(steps), goal: goal.trim(), keep };
   }
 
-  const comesTrue = (choice) => run([...story(choice.timeline ?? item.timeline), choice.claim].join("\n")).passed;
-  // A claim has no timeline to run: its right option is marked.
-  const isRight = item.claim ? (choice) => choice.claim === "right" : comesTrue;
-  return { ...common, options: sortedIds(item.choices), key: sortedIds(item.choices.filter(isRight)) };
+  const comesTrue = ({ timeline, key }) => run([...story(timeline ?? choose.timeline), key.expects].join("\n")).passed;
+  // A claim has no timeline to run, and an author's question may have none. Then the right option is marked.
+  const isRight = (option) => (claim ? option.is_right : (option.key.marked ?? comesTrue(option)));
+  const ids = (options) => sortedIds(options.map((option) => option.choice));
+  const { options } = choose ?? claim;
+  return { story: story(choose?.timeline ?? ""), options: ids(options), key: ids(options.filter(isRight)) };
 }
 
 /** The code under review is the option without an id. */

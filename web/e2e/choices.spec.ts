@@ -1,9 +1,9 @@
 // Questions with choices: each reader has their own order, and each question fits a screen.
 import { expect, type Locator, type Page } from "@playwright/test";
+import { optionsOf, type Question } from "../loader/islands/question";
 import { test } from "./fixtures";
 import { LANGS, type Lang, question, resize, uncover, wake } from "./lesson";
 import { sampleIn, variantsAt } from "./sample";
-import type { Item } from "./scorm-package";
 
 const LESSON = "/en/02-timeline/";
 
@@ -77,7 +77,7 @@ function replaceQuiz(old: HTMLElement, props: string): void {
 }
 
 // The open page's questions with choices, by id. These have to be among them.
-async function shownQuestions(page: Page, expected: Item[]): Promise<Map<string, Locator>> {
+async function shownQuestions(page: Page, expected: Question[]): Promise<Map<string, Locator>> {
   await uncover(page);
   await wakeAll(page);
   const questions = page.locator(
@@ -90,8 +90,10 @@ async function shownQuestions(page: Page, expected: Item[]): Promise<Map<string,
 
 // Opens the lessons, and then reviews with the questions that no lesson's page has. Yields each page's questions by id.
 async function* everyPage(page: Page, lang: Lang): AsyncGenerator<Map<string, Locator>> {
-  const review = (await (await page.request.get(`/${lang}/review/review.json`)).json()) as { quiz: { items: Item[] } };
-  const items = review.quiz.items.filter(({ choices }) => choices.length > 0);
+  const review = (await (await page.request.get(`/${lang}/review/review.json`)).json()) as {
+    quiz: { items: Question[] };
+  };
+  const items = review.quiz.items.filter((item) => optionsOf(item).length > 0);
   expect(items.length).toBeGreaterThan(40);
 
   await page.goto(`/${lang}/`);

@@ -123,8 +123,8 @@ test("a Chinese package reports Chinese, or only the belief's id where the LMS i
 
 test("an option without a belief is reported by its text, on one line that fits", async ({ page, lms }) => {
   const data = JSON.parse(new TextDecoder().decode(lms.files["quiz-uuid.json"]));
-  for (const option of data.quiz.items[0].choices)
-    Object.assign(option, { belief: null, text: `\`ab\`\n${"🔒".repeat(200)}` });
+  for (const { choice } of data.quiz.items[0].kind.claim.options)
+    Object.assign(choice, { belief: null, text: `\`ab\`\n${"🔒".repeat(200)}` });
   lms.files["quiz-uuid.json"] = Buffer.from(JSON.stringify(data));
   await choose(await lms.launch(page), "uuid", "unique");
   await expectResponses(lms, { 1: `wrong/unique: ab ${"🔒".repeat(118)}` });

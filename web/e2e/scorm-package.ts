@@ -1,6 +1,7 @@
 // Unpacks a SCORM package, and answers its questions.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";
+import { optionsOf, type Question, type QuestionOption } from "../loader/islands/question";
 import { turnTo } from "./lesson";
 import { type Level, solve } from "./level";
 
@@ -8,11 +9,8 @@ export type Files = Record<string, Uint8Array>;
 
 export interface Item {
   id: string;
-  kind: string;
-  timeline: string;
   solution: string;
-  // A claim's right choice has the `claim` "right". In other questions, each wrong choice has a timeline that refutes it.
-  choices: { id: string; claim: string; refute: string | null; belief: string | null }[];
+  choices: QuestionOption[];
   level?: Level;
 }
 
@@ -31,14 +29,19 @@ export async function download(page: Page, address: string): Promise<Files> {
   return unzipSync(new Uint8Array(await response.body()));
 }
 
+export function itemOf(question: Question): Item {
+  const solution = "change" in question.kind ? question.kind.change.solution : "";
+  return { id: question.id, solution, choices: optionsOf(question) };
+}
+
 function allItems(files: Files): Item[] {
   const quizzes = Object.entries(files).filter(([name]) => name.startsWith("quiz-"));
-  const items = quizzes.flatMap(
-    ([, data]) => (JSON.parse(Buffer.from(data).toString()) as { quiz: { items: Item[] } }).quiz.items,
+  const items = quizzes.flatMap(([, data]) =>
+    (JSON.parse(Buffer.from(data).toString()) as { quiz: { items: Question[] } }).quiz.items.map(itemOf),
   );
   for (const [name, data] of Object.entries(files).filter(([name]) => name.startsWith("level-"))) {
     const { level } = JSON.parse(Buffer.from(data).toString()) as { level: Level };
-    items.push({ id: name.replace(".json", ""), kind: "level", timeline: "", solution: "", choices: [], level });
+    items.push({ id: name.replace(".json", ""), solution: "", choices: [], level });
   }
   return items;
 }
@@ -64,7 +67,7 @@ export async function answer(question: Locator, item: Item): Promise<void> {
     await question.locator("summary").click();
     await question.getByRole("textbox").fill(item.solution);
   }
-  const key = item.choices.find((choice) => choice.claim === "right");
+  const key = item.choices.find((choice) => choice.isMarked);
   for (const { id } of key ? [key] : item.choices) {
     await question.locator(`input[value="${id}"]`).check();
     await question.getByRole("button", { name: "Check", exact: true }).click();

@@ -102,7 +102,7 @@ for (const lesson of ["02-timeline", "06-limits"]) {
     // As if the reader had done it all.
     await frame.locator("body").evaluate(
       (_, { lesson, items, html }) => {
-        for (const { id, solution, timeline, choices } of items) {
+        for (const { id, solution, choices } of items) {
           const given = solution || choices.at(0)?.id || "a b c d";
           localStorage.setItem(`fencelab:1:${lesson}:quiz:${id}`, `${given}\t2`);
           if (solution) localStorage.setItem(`fencelab:1:${lesson}:${id}`, solution);

@@ -1,27 +1,24 @@
 // Takes a form of the self-test.
 import { expect, type Locator, type Page } from "@playwright/test";
-
-interface Claim {
-  id: string;
-  choices: { id: string; claim: string; belief: string | null }[];
-}
+import type { Question } from "../loader/islands/question";
+import { type Item, itemOf } from "./scorm-package";
 
 type Root = Pick<Page, "locator">;
 
-export async function claimsOf(page: Page, form = "self-test"): Promise<Claim[]> {
+export async function claimsOf(page: Page, form = "self-test"): Promise<Item[]> {
   const response = await page.request.get(`/en/${form}/quiz-claims.json`);
-  return ((await response.json()) as { quiz: { items: Claim[] } }).quiz.items;
+  return ((await response.json()) as { quiz: { items: Question[] } }).quiz.items.map(itemOf);
 }
 
 export const currentClaim = (root: Root): Locator => root.locator("[data-awake] .fl-question:visible");
 
 // The option of one of these beliefs, or else the right one.
-function optionOf({ choices }: Claim, beliefs: string[]): string {
+function optionOf({ choices }: Item, beliefs: string[]): string {
   const believed = choices.find(({ belief }) => beliefs.includes(belief ?? ""));
-  return (believed ?? choices.find(({ claim }) => claim === "right"))?.id ?? "";
+  return (believed ?? choices.find(({ isMarked }) => isMarked))?.id ?? "";
 }
 
-export async function answerClaims(root: Root, claims: Claim[], beliefs: string[] = []): Promise<void> {
+export async function answerClaims(root: Root, claims: Item[], beliefs: string[] = []): Promise<void> {
   for (const claim of claims) {
     const asked = currentClaim(root);
     await expect(asked).toHaveAttribute("data-item", claim.id);

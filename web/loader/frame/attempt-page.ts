@@ -1,6 +1,7 @@
 // Finds a page's questions, and replaces them with those of an attempt that began with an earlier version of the lesson.
 
 import type { Island } from "../islands/island";
+import type { Question } from "../islands/question";
 import type { Lang, Tools } from "../page/notes";
 import { type Questions, SCORED } from "./attempt";
 
@@ -30,7 +31,7 @@ interface SpareSource extends Source {
 
 export interface QuizFile {
   lesson: string;
-  quiz: { items: { id: string; choices: { id: string; text: string }[] }[] };
+  quiz: { items: Question[] };
   figures?: object;
   beliefs?: Record<string, { belief: string }>;
   topics: { id: string }[];

@@ -3,6 +3,7 @@
 // Moodle's report has a column for each index, and interactions can't be read back. So a question's index is its place in
 // the attempt, and every session writes the same values to the same indices, from the attempt's state.
 
+import { optionsOf } from "../islands/question";
 import type { Attempt } from "./attempt";
 import { type QuizFile, quizFiles } from "./attempt-page";
 import { INTERACTIONS, type Values } from "./scorm-api";
@@ -38,7 +39,9 @@ export class Interactions {
 
   // If a file can't be loaded, its responses have only their codes.
   async loadWords(): Promise<void> {
-    const loading = quizFiles(this.attempt.asked).map(async (file): Promise<QuizFile> => (await fetch(file)).json());
+    const loading = quizFiles(this.attempt.asked).map(
+      async (file): Promise<QuizFile> => (await fetch(file, { cache: "no-cache" })).json(),
+    );
     const results = await Promise.allSettled(loading);
     this.#files = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
   }
@@ -65,7 +68,7 @@ export class Interactions {
 
   #response(question: string, code: string): string {
     const file = this.#files?.find(({ quiz }) => quiz?.items.some(({ id }) => id === question));
-    const options = file?.quiz.items.find(({ id }) => id === question)?.choices;
+    const options = file?.quiz.items.filter(({ id }) => id === question).flatMap(optionsOf);
     const words = file?.beliefs?.[code]?.belief ?? options?.find(({ id }) => code === `wrong/${id}`)?.text;
     const line = words ? `${code}: ${words.replaceAll("`", "").replace(/\s+/g, " ").trim()}` : code;
     // Half an emoji would make Moodle's `encodeURIComponent` throw, in every commit.

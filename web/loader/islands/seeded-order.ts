@@ -1,5 +1,7 @@
 // Shuffles, so that the same seed always gives the same order.
 
+import type { Choice, Question } from "./question";
+
 export function inSeededOrder<Item>(items: Item[], name: (item: Item) => string, seed: string): Item[] {
   const rank = (item: Item): number => {
     let hash = 0;
@@ -10,4 +12,15 @@ export function inSeededOrder<Item>(items: Item[], name: (item: Item) => string,
     return hash;
   };
   return [...items].sort((one, other) => rank(one) - rank(other));
+}
+
+export function withSeededOptions(question: Question, name: (choice: Choice) => string, seed: string): Question {
+  const seeded = <Part extends { options: { choice: Choice }[] }>(part: Part): Part => ({
+    ...part,
+    options: inSeededOrder(part.options, ({ choice }) => name(choice), seed),
+  });
+  const { kind } = question;
+  if ("claim" in kind) return { ...question, kind: { claim: seeded(kind.claim) } };
+  if ("choose" in kind) return { ...question, kind: { choose: seeded(kind.choose) } };
+  return question;
 }

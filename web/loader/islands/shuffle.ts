@@ -1,7 +1,8 @@
 // Gives each reader their own order of choices. The first picture gets it as soon as the page's script runs, and the
 // quiz when it wakes up, so nothing moves then.
 
-import { inSeededOrder } from "./seeded-order";
+import type { Question } from "./question";
+import { inSeededOrder, withSeededOptions } from "./seeded-order";
 
 // Of an exercise: its start, and then its options.
 interface Controls {
@@ -12,7 +13,7 @@ interface Shuffled {
   lesson: string;
   // A round of practice has an order of its own.
   round?: number;
-  quiz?: { items: { id: string; choices: { id: string }[]; controls?: Controls }[] };
+  quiz?: { items: Question[] };
   // Its code, and then its patches.
   level?: Controls;
 }
@@ -41,16 +42,21 @@ function inOrder<T>(choices: T[], name: (choice: T) => string): T[] {
 // The data of a quiz or a level, in the reader's order.
 export function shuffled(props: object): object {
   const { lesson, round, quiz, level } = props as Shuffled;
-  const options = ({ versions }: Controls): Controls["versions"] => [
-    ...versions.slice(0, 1),
-    ...inOrder(versions.slice(1), ({ text, id }) => `${text ?? id}${round ?? ""}`),
-  ];
-  const items = quiz?.items.map((item) => ({
-    ...item,
-    choices: inOrder(item.choices, ({ id }) => `${lesson}-${item.id}/${id}${round ?? ""}`),
-    controls: item.controls && { ...item.controls, versions: options(item.controls) },
-  }));
-  return { ...props, quiz: { ...quiz, items }, level: level && { ...level, versions: options(level) } };
+  const withOptionsInOrder = <Own extends Controls>(controls: Own): Own => ({
+    ...controls,
+    versions: [
+      ...controls.versions.slice(0, 1),
+      ...inOrder(controls.versions.slice(1), ({ text, id }) => `${text ?? id}${round ?? ""}`),
+    ],
+  });
+  const items = quiz?.items.map((item): Question => {
+    if (seed === undefined) return item;
+    if (!("change" in item.kind))
+      return withSeededOptions(item, ({ id }) => `${lesson}-${item.id}/${id}${round ?? ""}`, seed);
+    const { change } = item.kind;
+    return { ...item, kind: { change: { ...change, controls: withOptionsInOrder(change.controls) } } };
+  });
+  return { ...props, quiz: { ...quiz, items }, level: level && withOptionsInOrder(level) };
 }
 
 const CHOICES = ".fl-answer-part .fl-choice, .fl-offers button";

@@ -2,19 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { QuizAttempt } from "../../npm/element/quiz/attempt";
-import type { Question } from "../../npm/element/quiz/reading";
+import { optionsOf, type Question } from "../islands/question";
 
 // Each text is a stem and its options, as in "Who?: lock *nobody". Ids go by the order.
 function quiz(...texts: string[]): Question[] {
   return texts.map((text, number) => {
     const [stem = "", options = ""] = text.split(": ");
-    const choices = options.split(" ").map((option, place) => ({
-      id: "abcd".charAt(place),
-      text: option.replace("*", ""),
-      claim: option.startsWith("*") ? "right" : "",
-      agrees: null,
+    const marked = options.split(" ").map((option, place) => ({
+      choice: { id: "abcd".charAt(place), text: option.replace("*", ""), belief: null },
+      key: { marked: option.startsWith("*") },
     }));
-    return { id: `q${number + 1}`, stem, claim: null, choices };
+    return { id: `q${number + 1}`, stem, kind: { choose: { options: marked } } };
   });
 }
 
@@ -72,8 +70,12 @@ test("an answer to another question is dropped, whatever its ids and options", (
 test("a claim is another question with other code or other words, and an option with another verdict", () => {
   const claim = (code: string, says: string, agrees: boolean): Question[] =>
     quiz(WHO).map((question) => {
-      const choices = question.choices.map((choice) => ({ ...choice, agrees: choice.id === "b" && agrees }));
-      return { ...question, claim: { code, says }, choices };
+      const options = optionsOf(question).map((choice) => ({
+        choice,
+        agrees: choice.id === "b" && agrees,
+        is_right: choice.isMarked,
+      }));
+      return { ...question, kind: { claim: { code, says, options } } };
     });
   const state = stateAfter("b", claim("a < b", "Safe.", true));
   assert.deepEqual(opened(state, claim("a < b", "Safe.", true)), ["q1b 1", "q1b 1"]);

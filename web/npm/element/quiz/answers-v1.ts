@@ -1,8 +1,8 @@
 // Reads the answers in a `state` up to 841fec2e. Those have ids and no words, so they're taken for answers to the
 // questions that have those ids now.
 
+import { optionsOf, type Question } from "../../../loader/islands/question";
 import { type Answer, newAnswer, optionMark, type Try } from "./answers";
-import { isRight, type Question } from "./reading";
 
 export interface AnswerV1 {
   question: string;
@@ -29,12 +29,13 @@ export function upgraded(answers: AnswerV1[], questions: Question[]): Answer[] {
 
 // A right answer that was followed by a wrong retry looks just like one whose key has been corrected. Its flags are
 // believed, so that the attempt keeps its score.
-function triesOf({ option, firstCorrect, everCorrect }: AnswerV1, { choices }: Question): Try[] {
+function triesOf({ option, firstCorrect, everCorrect }: AnswerV1, question: Question): Try[] {
+  const choices = optionsOf(question);
   const chosen = choices.find((choice) => choice.id === option);
   if (option !== null && !chosen) return [];
 
   const last = chosen ? optionMark(chosen) : null;
-  const right = choices.filter(isRight).map(optionMark);
+  const right = choices.filter((choice) => choice.isMarked).map(optionMark);
   if (!everCorrect) return [last];
   return firstCorrect ? [...right, last] : [null, ...right, last];
 }

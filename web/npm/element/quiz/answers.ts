@@ -2,7 +2,7 @@
 // and an author may give an old id to a new question.
 
 import { checksum } from "../../../loader/frame/checksum";
-import type { Choice, Question } from "./reading";
+import { optionsOf, type Question, type QuestionOption } from "../../../loader/islands/question";
 
 // The mark of the option that was checked. `null` is "I don't know".
 export type Try = string | null;
@@ -21,17 +21,18 @@ export interface Answer {
 // Pages have stored these marks, so what goes into them never changes.
 const markOf = (...texts: string[]): string => checksum(JSON.stringify(texts));
 
-const questionMark = ({ stem, claim }: Question): string => markOf(stem, claim?.code ?? "", claim?.says ?? "");
+const questionMark = ({ stem, kind }: Question): string =>
+  "claim" in kind ? markOf(stem, kind.claim.code, kind.claim.says) : markOf(stem, "", "");
 
 // A claim's option has its yes or no apart from its text.
-export const optionMark = ({ agrees, text }: Choice): string => markOf(String(agrees ?? ""), text);
+export const optionMark = ({ agrees, text }: QuestionOption): string => markOf(String(agrees ?? ""), text);
 
 export function newAnswer(question: Question, tries: Try[]): Answer {
-  return { id: question.id, words: questionMark(question), options: question.choices.map(optionMark), tries };
+  return { id: question.id, words: questionMark(question), options: optionsOf(question).map(optionMark), tries };
 }
 
-export function optionOf(question: Question, given: Try | undefined): Choice | undefined {
-  return question.choices.find((choice) => optionMark(choice) === given);
+export function optionOf(question: Question, given: Try | undefined): QuestionOption | undefined {
+  return optionsOf(question).find((choice) => optionMark(choice) === given);
 }
 
 // Several questions may have the same text, such as "Which is true?". An answer then belongs to the one that has
@@ -51,7 +52,7 @@ export function answersTo(questions: Question[], answers: Answer[]): Map<Questio
   const used = new Set<Answer>();
   for (const { question, answer, shared } of pairs) {
     // One option in common, such as "None of these", doesn't make two long lists the same question.
-    const isSame = 2 * shared >= Math.min(answer.options.length, question.choices.length);
+    const isSame = 2 * shared >= Math.min(answer.options.length, optionsOf(question).length);
     if (!isSame || found.has(question) || used.has(answer)) continue;
     found.set(question, answer);
     used.add(answer);

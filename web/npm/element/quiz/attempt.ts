@@ -2,9 +2,9 @@
 // chosen, and never whether that was right, because the quiz may have changed since.
 
 import type { FencelabScore } from "fencelab/quiz";
+import { optionsOf, type Question } from "../../../loader/islands/question";
 import { type Answer, answersTo, newAnswer, optionMark, optionOf, type Try } from "./answers";
 import { type AnswerV1, isAnswerV1, upgraded } from "./answers-v1";
-import { isRight, type Question } from "./reading";
 
 type State = { version: 2; seed: string; answers: Answer[] } | { version: 1; seed: string; answers: AnswerV1[] };
 
@@ -46,7 +46,7 @@ export class QuizAttempt {
 
     const all = this.#answers(questions);
     const earlier = answersTo(questions, all).get(question);
-    const choice = question.choices.find((candidate) => candidate.id === option);
+    const choice = optionsOf(question).find((candidate) => candidate.id === option);
     const tries = [...triesAt(question, earlier), choice ? optionMark(choice) : null];
     // Of the tries between the first and the last, it only matters which options they had.
     const needed = tries.filter((given, place) => tries.indexOf(given) === place || place === tries.length - 1);
@@ -85,10 +85,8 @@ export class QuizAttempt {
   }
 }
 
-const isRightTry = (question: Question, given: Try | undefined): boolean => {
-  const choice = optionOf(question, given);
-  return choice !== undefined && isRight(choice);
-};
+const isRightTry = (question: Question, given: Try | undefined): boolean =>
+  optionOf(question, given)?.isMarked === true;
 
 // If the option that the reader chose last is gone, the question is as it was before that try.
 function triesAt(question: Question, answer: Answer | undefined): Try[] {

@@ -7,8 +7,9 @@ import css from "fencelab-quiz/style.txt";
 import { warnOfAttribute } from "../../../loader/frame/options";
 import { setStatus } from "../../../loader/frame/status";
 import { themeOf } from "../../../loader/frame/theme";
+import type { Question } from "../../../loader/islands/question";
 import { followClick } from "../../../loader/islands/question-steps";
-import { inSeededOrder } from "../../../loader/islands/seeded-order";
+import { withSeededOptions } from "../../../loader/islands/seeded-order";
 import { isChineseTag } from "../attributes";
 import { isElement, textOf, unindented } from "../content";
 import { make } from "../dom";
@@ -19,7 +20,7 @@ import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "../shadow";
 import { ShadowStyle } from "../style";
 import { QuizAttempt } from "./attempt";
 import { OtherTabs, type Step } from "./other-tabs";
-import { asMistake, type Question, type Reading } from "./reading";
+import { asMistake, type Reading } from "./reading";
 import { wordsIn } from "./words";
 
 // In this script, the bundler puts the quiz's module in place of the element's.
@@ -207,7 +208,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   // The option's words count too, or else all quizzes with the same seed would move their options alike.
   readonly #shuffled = (question: Question): Question => {
     const seed = this.getAttribute("seed") || this.#attempt.seed;
-    return { ...question, choices: inSeededOrder(question.choices, ({ id, text }) => `${id}/${text}`, seed) };
+    return withSeededOptions(question, ({ id, text }) => `${id}/${text}`, seed);
   };
 
   #fail(reason: FencelabFailure["reason"], mistakes: Mistake[]): void {

@@ -1,5 +1,6 @@
 // What the module makes of a quiz's block. The types follow web/modules/quiz/src/reading.rs.
 
+import type { Question } from "../../../loader/islands/question";
 import type { Mistake } from "../mistakes";
 
 export interface Reading {
@@ -8,25 +9,6 @@ export interface Reading {
   mistakes: Remark[];
   warnings: Remark[];
 }
-
-// Scripts need only these fields. The others go back to the module as they are.
-export interface Question {
-  id: string;
-  stem: string;
-  claim: { code: string; says: string } | null;
-  choices: Choice[];
-}
-
-export interface Choice {
-  id: string;
-  text: string;
-  // "right" for the option with the `[x]`.
-  claim: string;
-  // In a claim, whether the option says yes.
-  agrees: boolean | null;
-}
-
-export const isRight = (choice: Choice): boolean => choice.claim === "right";
 
 export interface PrintedQuestion {
   title: string;
