@@ -412,8 +412,8 @@ async fn each_kind_of_question_works_without_the_site() {
 /// Mounts a quiz of one question without its optional fields, after a script has changed `data`. Returns the error.
 async fn quiz_error(change: &str) -> Option<String> {
     let script = format!(
-        "const item = {{ id: 'a', misconception: 'm', kind: 'choice', stem: 'Why?', timeline: '', choices: [],
-            goal: '', keep: [], solution: '', smallest: '', steps: [], explain: '' }};
+        "const choose = {{ kind: 'marked', names: [], facts: '', hides_picture: false, options: [] }};
+        const item = {{ id: 'a', misconception: 'm', stem: 'Why?', explain: '', is_retired: false, formatted: [], kind: {{ choose }} }};
         const data = {{ lang: 'en', lesson: 'test-data', quiz: {{ items: [item] }} }};
         {change};
         return data;"
@@ -429,10 +429,12 @@ async fn quiz_error(change: &str) -> Option<String> {
 
 #[wasm_bindgen_test]
 async fn optional_fields_may_be_missing_and_errors_name_the_field() {
-    for change in ["", "item.controls = undefined", "data.lang = 'zh-CN'", "data.words = ['old']"] {
+    for change in ["", "choose.timeline = undefined", "data.lang = 'zh-CN'", "data.words = ['old']"]
+    {
         assert_eq!(quiz_error(change).await, None, "{change}");
     }
-    for (change, field) in [("delete item.stem", "`stem`"), ("item.goal = 3", "quiz.items[0].goal")]
+    for (change, field) in
+        [("delete item.stem", "`stem`"), ("choose.facts = 3", "quiz.items[0].kind.choose.facts")]
     {
         let error = quiz_error(change).await.expect("it's refused");
         assert!(error.contains(field), "{error}");
