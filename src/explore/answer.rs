@@ -1,6 +1,6 @@
 //! What the explorer answers.
 
-use super::{fault_kind::FaultKind, options::Options};
+use super::{fault_kind::FaultKind, options::Options, risk::Risks};
 use crate::{
     ids::{Cast, ClientId, LockId},
     timeline::{
@@ -49,6 +49,9 @@ pub enum Problem {
     Deadlock,
     /// A client never gets the lock.
     Starved,
+    /// A client releases a lock that another one holds. Only the proof of a claim about that has this problem.
+    #[doc(hidden)]
+    ForeignRelease,
 }
 
 impl Problem {
@@ -60,6 +63,7 @@ impl Problem {
             Self::Goal(_) => "goal",
             Self::Deadlock => "deadlock",
             Self::Starved => "starved",
+            Self::ForeignRelease => "foreign-release",
         }
     }
 }
@@ -219,6 +223,9 @@ pub struct Report {
     pub has_expects: bool,
     /// The names behind the ids here, and in a remedy for the same text.
     pub cast: Cast,
+    /// For [the proof of a claim](super::Explorer::for_claim): what there was to break.
+    #[doc(hidden)]
+    pub risks: Risks,
     /// The slip that [`Self::reason`] is about.
     pub(crate) slip: Option<Slip>,
     /// The denial that a client ignores in the first example.

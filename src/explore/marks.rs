@@ -22,7 +22,7 @@ pub(super) const DEADLOCK: Marks = 1 << 19;
 pub(super) const LATE: Marks = 1 << 20;
 /// A client gets an answer for which the timeline has no lines.
 pub(super) const OPEN: Marks = 1 << 21;
-/// A client releases a lock that another one holds. Only a game looks for an example of this.
+/// A client releases a lock that another one holds. Only a game or a claim about that looks for an example.
 pub(super) const FOREIGN_RELEASE: Marks = 1 << 22;
 /// A client waits for ever for a lock that never expires.
 pub(super) const STUCK: Marks = 1 << 23;

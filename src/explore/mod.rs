@@ -35,6 +35,7 @@ mod print;
 mod relax;
 mod remedy;
 mod report;
+mod risk;
 mod scaled;
 mod scenario;
 #[doc(hidden)]
@@ -61,4 +62,5 @@ pub use {
     options::{Reductions, STATES_MAX},
     remedy::Remedy,
     report::own_order,
+    risk::Risks,
 };

@@ -1,6 +1,9 @@
 //! What the explorer may assume, and how far it goes.
 
-use super::fault_kind::{FaultKind, FaultKinds};
+use super::{
+    fault_kind::{FaultKind, FaultKinds},
+    game::{Stake, Terms},
+};
 
 /// A search stops after this many states, unless it's told otherwise.
 pub const STATES_MAX: u32 = 1_000_000;
@@ -60,13 +63,28 @@ pub struct Explorer {
     pub(super) options: Options,
     fault_kinds: FaultKinds,
     pub(super) reductions: Reductions,
+    /// What a claim denies, if it tries the proof of one.
+    pub(super) stake: Option<Stake>,
 }
 
 impl Explorer {
     /// With these options.
     #[must_use]
     pub fn new(options: Options) -> Self {
-        Self { options, fault_kinds: FaultKinds::ALL, reductions: Reductions::ALL }
+        Self { options, fault_kinds: FaultKinds::ALL, reductions: Reductions::ALL, stake: None }
+    }
+
+    /// For the proof of a claim. Its stake and the text's goals decide the answer, and faults only hit writes, as in a
+    /// game. Whether there was anything to break is left to [`Report::risks`](super::Report::risks).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_claim(terms: &Terms, states_max: u32) -> Self {
+        Self {
+            options: Options { states_max, ..terms.options() },
+            fault_kinds: terms.fault_kinds(),
+            reductions: Reductions::ALL,
+            stake: Some(terms.stake),
+        }
     }
 
     /// Its options.

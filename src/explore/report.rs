@@ -6,11 +6,13 @@ use super::{
     example::with_goal,
     fault_kind::FaultKind,
     find::{Found, find},
+    game::Stake,
     gentlest::{Gentlest, gentlest},
     marks::{self, each, when},
     model::World,
     options::{Explorer, Options},
     relax::harms_by_being_slow,
+    risk::risks,
     scaled::scaled,
     scenario::{Scenario, Step},
     search::{Marks, search},
@@ -78,15 +80,14 @@ fn answer(
 ) -> Report {
     let Subject { scenario, own, run, .. } = subject;
     let mut world = subject.world(explorer);
-    let harmful = marks::HARM | when(scenario.is_program, marks::WAITING);
-    let decisive = if scenario.timeline.goals.is_empty() { harmful } else { marks::GOAL };
+    let decisive = decisive_marks(scenario, explorer.stake);
     // A run that was cut short has no end at which a task could be half done, or a goal missed. And one run doesn't
     // show whether a client that was denied would go on waiting.
     let unsure = marks::STUCK | when(run.cut, marks::GOAL | marks::of(Property::PartialEffect));
     // At the end of a timeline's day, every lease and every job ends at once. A program has no such limit.
     let is_squeezed = scenario.is_program && run.end == Ms::MAX;
     let own_marks = when(!is_squeezed, marks::of_run(own, run) & !unsure);
-    let wanted = !(marks::LATE | marks::FOREIGN_RELEASE);
+    let wanted = !(marks::LATE | marks::FOREIGN_RELEASE) | decisive;
     let found = find(&mut world, (wanted, decisive, own_marks), progress);
     let shown = found.ways.iter().fold(own_marks & wanted, |all, way| all | way.mark);
     let mut first = Gentlest::default();
@@ -118,7 +119,8 @@ fn answer(
     let open = way(marks::OPEN).and_then(|it| world.move_of(*it.choices.last()?).step);
     let open = open.and_then(|step| open_line(scenario, &scenario.steps[step]));
     let has = |problem| harm.iter().any(|it| it.problem == problem);
-    let is_tested = found.searched.marks & marks::LATE != 0
+    let is_tested = explorer.stake.is_some()
+        || found.searched.marks & marks::LATE != 0
         || !scenario.timeline.goals.is_empty()
         || collides(scenario);
     let complete =
@@ -147,6 +149,7 @@ fn answer(
     let unconfirmed = found.unconfirmed & decisive & !first_mark | unlisted;
     let is_own_harm_slow = own_marks & decisive == 0 || harms_by_being_slow(run);
     let shows_failure = answer == Answer::Broken || reason == Some(Reason::Starved);
+    let adds_faults = explorer.options.faults > 0;
     Report {
         answer,
         reason,
@@ -170,10 +173,26 @@ fn answer(
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
+        risks: explorer.stake.map(|_| risks(scenario, run, adds_faults)).unwrap_or_default(),
         slip: subject.slip.clone().filter(|_| reason == slip),
         ignored_denial: first.ignored_denial,
         foreign_release: foreign_release(run, found.searched.marks),
         stuck_after_crash: if shows_failure { Vec::new() } else { stuck_after_crash(&world) },
+    }
+}
+
+/// What makes a text broken: its goals and a claim's stake or, without either, any harm.
+fn decisive_marks(scenario: &Scenario, stake: Option<Stake>) -> Marks {
+    let denied = match stake {
+        None | Some(Stake::Goals) => 0,
+        Some(stake @ Stake::Property(Property::RightfulHolderRefused)) => {
+            stake.mark() | marks::LOCKED_OUT
+        }
+        Some(stake) => stake.mark(),
+    };
+    match denied | when(!scenario.timeline.goals.is_empty(), marks::GOAL) {
+        0 => marks::HARM | when(scenario.is_program, marks::WAITING),
+        named => named,
     }
 }
 
@@ -209,6 +228,7 @@ fn finding(mark: Marks, text: String) -> Finding {
             Problem::Goal(missed.unwrap_or_default())
         }
         marks::DEADLOCK => Problem::Deadlock,
+        marks::FOREIGN_RELEASE => Problem::ForeignRelease,
         marks::NO_TOKEN | marks::STUCK => Problem::Starved,
         marks::LOCKED_OUT => Problem::Property(Property::RightfulHolderRefused),
         _ => Problem::Property(Property::ALL[mark.ilog2() as usize]),

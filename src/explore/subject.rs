@@ -57,7 +57,7 @@ impl Subject {
             return Some(subject);
         }
         let loses_answers = explorer.fault_kinds(true).contains(FaultKind::ReplyLost);
-        if loses_answers {
+        if loses_answers && explorer.stake.is_none() {
             scenario.let_answers_get_lost();
         }
         // A retry only repeats a change if an answer gets lost.

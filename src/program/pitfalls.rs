@@ -14,6 +14,7 @@ use crate::{
         grammar::{Diagnostic, Mistake},
         words::Word,
     },
+    token::TokenSource,
     verdict::Impact,
 };
 use std::collections::{HashMap, HashSet};
@@ -278,7 +279,11 @@ fn first_harmless_failover(timeline: &Timeline) -> Option<(Event, LockId, Ms)> {
         match event.kind {
             EventKind::LockFault { lock, fault: LockFault::Failover { losing, renewing } } => {
                 let age = last_changes.get(&lock).map(|change| event.at.minus(*change));
-                if let Some(age) = age.filter(|age| losing <= *age && !renewing) {
+                // A consensus log is meant to lose nothing.
+                let has_log =
+                    matches!(timeline.locks[lock.index()].tokens.value, TokenSource::Log(_));
+                let is_meant = renewing || (has_log && losing == Ms::ZERO);
+                if let Some(age) = age.filter(|age| losing <= *age && !is_meant) {
                     return Some((event, lock, age));
                 }
             }

@@ -3,7 +3,9 @@
 use super::{
     Lang,
     explored::{assumed, can_go_wrong, does_no_harm, grouped, in_every_order, violated},
-    fault_kinds, headline, pick, property, say, verdict,
+    fault_kinds, headline,
+    judgement::kept,
+    pick, property, say, verdict,
 };
 use crate::{
     explore::{
@@ -296,6 +298,29 @@ pub fn problem(problem: Problem, lang: Lang) -> &'static str {
         Problem::Starved => {
             pick!(lang, zh: "有客户端始终拿不到锁", en: "a client never gets the lock")
         }
+        Problem::ForeignRelease => {
+            pick!(lang, zh: "释放了别人的锁", en: "another client's lock released")
+        }
+    }
+}
+
+/// A sentence that says that no order has this problem.
+#[doc(hidden)]
+#[must_use]
+pub fn ruled_out(problem: Problem, report: &Report, lang: Lang) -> String {
+    match problem {
+        Problem::Property(property) => kept(property, lang).to_owned(),
+        Problem::Goal(place) => {
+            let goal = &report.goals[place];
+            say!(lang, zh: "`{goal}`成立。", en: "`{goal}` was met.")
+        }
+        Problem::Deadlock => say!(lang, zh: "没有死锁。", en: "There was no deadlock."),
+        Problem::Starved => {
+            say!(lang, zh: "每个客户端都拿到了锁。", en: "Every client got its lock.")
+        }
+        Problem::ForeignRelease => {
+            say!(lang, zh: "没有谁释放别人的锁。", en: "Nobody released another client's lock.")
+        }
     }
 }
 
@@ -323,7 +348,7 @@ pub fn finding(finding: &Finding, lang: Lang) -> String {
         Problem::Starved => {
             starved(timeline, &run.events).map(|it| headline::starved(&it, cast, lang))
         }
-        Problem::Goal(_) => None,
+        Problem::Goal(_) | Problem::ForeignRelease => None,
     };
     own.unwrap_or_else(|| headline(&Headline::of(&parsed, &run), cast, lang))
 }

@@ -27,7 +27,7 @@ use super::{
     find::find,
     intern::Interned,
     model::{Choice, Rules, World},
-    options::{Options, Reductions},
+    options::Reductions,
     pace::Pace,
     scenario::{Scenario, of_program},
     search::{Model, search},
@@ -71,12 +71,8 @@ impl Game {
     }
 
     fn world(&self, reductions: Reductions) -> World<'_> {
-        let options = Options {
-            short_pauses: self.terms.short_pauses,
-            faults: (!self.terms.faults.is_empty()).into(),
-            ..Options::default()
-        };
-        let fault_kinds = self.terms.faults.iter().map(|fault| fault.mishap().kind()).collect();
+        let options = self.terms.options();
+        let fault_kinds = self.terms.fault_kinds();
         World::new(Rules { scenario: &self.scenario, options, fault_kinds, reductions })
     }
 

@@ -2,12 +2,12 @@
 
 use super::action::Fault;
 use crate::{
-    explore::{marks, search::Marks},
+    explore::{fault_kind::FaultKinds, marks, options::Options, search::Marks},
     timeline::ast::Property,
 };
 
 /// What the player tries to break.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
 pub enum Stake {
     /// The program's goals.
@@ -29,7 +29,7 @@ impl Stake {
         }
     }
 
-    pub(super) fn mark(self) -> Marks {
+    pub(crate) fn mark(self) -> Marks {
         match self {
             Self::Goals => marks::GOAL,
             Self::Property(property) => marks::of(property),
@@ -55,5 +55,14 @@ impl Terms {
     #[must_use]
     pub fn new(stake: Stake, short_pauses: bool, faults: Vec<Fault>) -> Self {
         Self { stake, short_pauses, faults }
+    }
+
+    pub(crate) fn options(&self) -> Options {
+        let faults = (!self.faults.is_empty()).into();
+        Options { short_pauses: self.short_pauses, faults, ..Options::default() }
+    }
+
+    pub(crate) fn fault_kinds(&self) -> FaultKinds {
+        self.faults.iter().map(|fault| fault.mishap().kind()).collect()
     }
 }
