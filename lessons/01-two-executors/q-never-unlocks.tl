@@ -1,14 +1,15 @@
 lock L  lease 10s
-store S  accepts any
+store Turns = 0
 
 worker A:
   acquire
+  write +1
   work 7s renewing every 3s
   stop
 
 worker B:
   acquire
-  write "price 95"
+  write +1
   release
 
-finally S = "price 95"
+finally Turns = 2

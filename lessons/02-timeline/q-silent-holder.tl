@@ -1,13 +1,14 @@
 lock L  lease 10s
-store S  accepts any
+store Turns = 0
 
 worker A:
   acquire
+  write +1
   stop
 
 worker B:
   acquire
-  write "fee 6"
+  write +1
   release
 
-finally S = "fee 6"
+finally Turns = 2
