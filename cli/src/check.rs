@@ -14,7 +14,7 @@ use fencelab::{
     wording::Lang,
 };
 use fencelab_diagram::story::Story;
-use fencelab_site::{Author, Problem};
+use fencelab_site::{Author, Problem, Report};
 use std::{
     fmt::Write as _,
     path::{Path, PathBuf},
@@ -106,7 +106,7 @@ fn worse(one: u8, other: u8) -> u8 {
 }
 
 fn lessons(folder: &Path, lang: Lang) -> (u8, String) {
-    let problems = fencelab_site::problems(folder, Author::of(folder));
+    let Report { problems, proved, .. } = fencelab_site::report(folder, Author::of(folder));
     let told = list(&problems, lang);
     if !problems.iter().all(Problem::is_warning) {
         return (UNMET, told);
@@ -115,7 +115,7 @@ fn lessons(folder: &Path, lang: Lang) -> (u8, String) {
         Lang::Zh => "没有发现错误",
         Lang::En => "no mistakes found",
     };
-    (0, format!("{told}{}: {nothing}\n", files::name(folder)))
+    (0, format!("{}{told}{}: {nothing}\n", list(&proved, lang), files::name(folder)))
 }
 
 /// One line for a level's code, and one for each patch.

@@ -1,7 +1,7 @@
 //! Checks the quizzes and the timelines in a page of Markdown.
 
 use super::{text_line, worse};
-use crate::{Answer, UNMET, UNREADABLE, explore::STOPPED, files, sql};
+use crate::{Answer, UNMET, UNREADABLE, files, sql};
 use fencelab::{
     explore::{Explorer, Options},
     printable::visible,
@@ -11,7 +11,6 @@ use fencelab::{
     wording::Lang,
 };
 use fencelab_diagram::controls::element_setup;
-use fencelab_lesson::question::Kind;
 use fencelab_quiz::{
     Mistake, MistakeKind, QuizBlock,
     page::{CodeBlock, QUIZ, TIMELINE, Word, code_blocks, stray_fences},
@@ -99,6 +98,9 @@ impl Page<'_> {
                     self.warn(block.line + warning.line, warning.message.in_lang(self.lang));
                 }
                 self.say(block.line, 0, &summary(&quiz, self.lang));
+                for (line, sentence) in quiz.questions.iter().flat_map(|placed| &placed.proved) {
+                    self.say(block.line + line, 0, sentence.in_lang(self.lang));
+                }
             }
             Err(mistakes) => {
                 for Mistake { line, message, kind } in mistakes {
@@ -152,21 +154,14 @@ fn is_misspelt(Word { name, value }: &Word) -> bool {
 fn status(kind: MistakeKind) -> u8 {
     match kind {
         MistakeKind::Unreadable => UNREADABLE,
-        MistakeKind::Untrue => UNMET,
-        MistakeKind::Unproved => STOPPED,
+        MistakeKind::Unproved => UNMET,
     }
 }
 
 /// Says what was proved, and what wasn't.
 fn summary(quiz: &QuizBlock, lang: Lang) -> String {
-    let mut keys = 0;
-    let mut fixes = 0;
-    for placed in &quiz.questions {
-        if let Kind::Claim(claim) = &placed.question.kind {
-            keys += 1;
-            fixes += usize::from(claim.fix.is_some());
-        }
-    }
+    let keys = quiz.questions.iter().filter(|placed| !placed.proved.is_empty()).count();
+    let fixes = quiz.questions.iter().filter(|placed| placed.proved.len() > 1).count();
     let unchecked = quiz.questions.len() - keys;
     say!(lang,
         zh: "测验没有错误。已证明的答案：{keys}，已证明的改法：{fixes}，没有证明的题：{unchecked}",

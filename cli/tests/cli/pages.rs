@@ -27,8 +27,15 @@ fn a_right_key_passes_and_a_wrong_one_is_named_with_its_line() {
     for (name, lang, status, said) in [
         ("renewed.right.md", "en", 0, ":5: no mistakes in this quiz. Keys proved: 1,"),
         ("two-questions.right.md", "en", 0, "questions without a proof: 1"),
-        ("renewed.wrong.md", "en", 1, ":15: the option with `[x]` says yes"),
-        ("renewed.wrong.md", "zh", 1, ":15: `[x]`标的选项"),
+        (
+            "renewed.right.md",
+            "en",
+            0,
+            ":23: proof of the key: It can go wrong: acknowledged write lost",
+        ),
+        ("renewed.wrong.md", "en", 1, ":15: the option that's marked as right says yes"),
+        ("renewed.wrong.md", "en", 1, "\n    11s  B acquire\n"),
+        ("renewed.wrong.md", "zh", 1, ":15: 标为正确的选项"),
     ] {
         let (code, out, _) = fencelab(&["check", &format!("{CASES}/{name}"), "--lang", lang], "");
         assert!(code == Some(status) && out.contains(said), "{name}: {code:?} {out}");

@@ -8,12 +8,12 @@ mod markdown;
 mod mistake;
 pub mod page;
 pub mod proof;
-mod proved;
+mod question;
 mod quiz;
 #[cfg(test)]
 mod tests;
 
 pub use beliefs::course_beliefs;
 pub use mistake::{Mistake, MistakeKind};
-pub use proved::PlacedQuestion;
+pub use question::PlacedQuestion;
 pub use quiz::{QuizBlock, read, read_for_lesson};

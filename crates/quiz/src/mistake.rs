@@ -18,22 +18,12 @@ pub struct Mistake {
 pub enum MistakeKind {
     /// It doesn't follow the format, or is too large.
     Unreadable,
-    /// A proof contradicts a key or a promise.
-    Untrue,
-    /// A proof decides nothing.
+    /// A key, a promise or an expectation isn't proved.
     Unproved,
 }
 
 impl Mistake {
     pub(crate) fn new(line: usize, message: Words) -> Self {
         Self { line, message, kind: MistakeKind::Unreadable }
-    }
-
-    pub(crate) fn untrue(line: usize, message: Words) -> Self {
-        Self { line, message, kind: MistakeKind::Untrue }
-    }
-
-    pub(crate) fn unproved(line: usize, message: Words) -> Self {
-        Self { line, message, kind: MistakeKind::Unproved }
     }
 }

@@ -6,7 +6,8 @@ use crate::{
     limits::{BYTES_MAX, QUESTIONS_MAX},
     markdown::{self, Node, typed::cleaned},
     mistake::Mistake,
-    proved::{PlacedQuestion, Prover, question},
+    proof::Prover,
+    question::{PlacedQuestion, question},
 };
 use fencelab_lesson::bilingual;
 
@@ -37,11 +38,11 @@ pub fn read_for_lesson(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
     let mut warnings = Vec::new();
     let sections = checked_sections(text, &mut warnings).map_err(|mistake| vec![mistake])?;
 
-    let mut prover = Prover::new(&mut warnings);
+    let mut prover = Prover::for_block();
     let mut questions = Vec::new();
     let mut mistakes = Vec::new();
     for (number, nodes) in (1..).zip(sections) {
-        let read = Draft::read(nodes, prover.warnings)
+        let read = Draft::read(nodes, &mut warnings)
             .and_then(|draft| question(draft, number, &mut prover));
         match read.and_then(|placed| with_unique_id(placed, &questions)) {
             Ok(placed) => questions.push(placed),

@@ -100,7 +100,7 @@ const LAYERS: [Folder; 16] = [
             "markdown",
             "draft | page",
             "proof",
-            "proved",
+            "question",
             "quiz",
         ],
         cycles: Cycles::NoneBetweenFiles,

@@ -18,9 +18,7 @@ mod links;
 mod minutes;
 mod pages;
 mod placed;
-mod proof;
 mod report;
-mod scripts;
 mod self_tests;
 mod sentences;
 mod steps;
@@ -45,7 +43,7 @@ use fencelab_lesson::{
     Words, bilingual,
     question::{ChooseKind, Kind, Question, Quiz, check},
 };
-use report::Report;
+pub use report::Report;
 use std::{collections::BTreeMap, path::Path};
 
 /// Checks all lessons in a folder. Returns what was checked, and how many of each kind.
@@ -67,7 +65,9 @@ pub fn problems(folder: &Path, author: Author) -> Vec<Problem> {
     report(folder, author).problems
 }
 
-fn report(folder: &Path, author: Author) -> Report {
+/// Checks all lessons in a folder. Returns their [`problems`], and what was proved.
+#[must_use]
+pub fn report(folder: &Path, author: Author) -> Report {
     let mut report = Report::default();
     let read = Book::read(folder, author).and_then(|mut book| {
         own(&book, folder, &mut report);

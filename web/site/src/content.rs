@@ -42,6 +42,7 @@ mod replaced;
 pub mod shelf;
 pub mod spot;
 pub mod sql;
+pub mod sql_prover;
 mod steps;
 pub mod syntax;
 pub mod takeaway;

@@ -10,7 +10,7 @@ mod render;
 #[cfg(test)]
 mod tests;
 
-pub use check::{problems, run as check};
+pub use check::{Report, problems, report, run as check};
 pub use content::{
     book::Author,
     copy::{LessonCopy, copy_lesson},

@@ -13,6 +13,7 @@ mod markdown;
 mod memory;
 mod notes;
 mod notices;
+mod proofs;
 mod questions;
 mod self_tests;
 mod sentences;

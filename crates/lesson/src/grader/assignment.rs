@@ -19,7 +19,11 @@ use fencelab::{
     ids::{Cast, RowId},
     program::Document,
     say,
-    timeline::{Parsed, ast::StoreSpec, with_plain_line_ends},
+    timeline::{
+        Parsed,
+        ast::{StoreSpec, Timeline},
+        with_plain_line_ends,
+    },
     wording::Lang,
 };
 use std::collections::BTreeSet;
@@ -156,7 +160,7 @@ impl Assignment {
     /// The student's text with the instructor's goals instead of their own.
     fn with_goals(&self, answer: &Document, lang: Lang) -> Result<Document, String> {
         let (given, own) = (&self.terms.document.parsed, &answer.parsed);
-        self.keeps_scene(own, lang)?;
+        keeps_scene(&given.timeline, &own.timeline, &self.terms.stores, lang)?;
         // Lines are emptied, so that the others keep their numbers.
         let theirs = goal_lines(own);
         let text = with_plain_line_ends(own.text());
@@ -176,40 +180,41 @@ impl Assignment {
             .map_err(|objection| objection.message(lang))?;
         Ok(document)
     }
+}
 
-    /// Checks that stores start as they did, and that no clock was corrected.
-    fn keeps_scene(&self, answer: &Parsed, lang: Lang) -> Result<(), String> {
-        let (given, own) = (&self.terms.document.parsed.timeline, &answer.timeline);
-        for name in &self.terms.stores {
-            let [before, after] = [given, own].map(|it| {
-                let spec = it.stores.get(it.cast.stores.iter().position(|it| it == name)?)?;
-                Some(contents(spec, &it.cast))
-            });
-            if after.is_none() {
-                return Err(say!(lang,
-                    zh: "存储{name}被删掉或改名了。",
-                    en: "The store {name} was removed or renamed."));
-            }
-            if before != after {
-                return Err(say!(lang,
-                    zh: "{name}的初始数据被改动了。",
-                    en: "What {name} holds at the start was changed."));
-            }
-        }
+/// Checks that these stores start as they did, and that no clock was corrected.
+pub(super) fn keeps_scene(
+    given: &Timeline,
+    own: &Timeline,
+    stores: &[String],
+    lang: Lang,
+) -> Result<(), String> {
+    for name in stores {
         let [before, after] = [given, own].map(|it| {
-            let clients = it.cast.clients.iter().zip(it.clients.iter().map(|it| it.clock));
-            let locks = it.cast.locks.iter().zip(it.locks.iter().map(|it| it.clock));
-            clients
-                .chain(locks)
-                .filter(|(_, clock)| *clock != Default::default())
-                .collect::<Vec<_>>()
+            let spec = it.stores.get(it.cast.stores.iter().position(|it| it == name)?)?;
+            Some(contents(spec, &it.cast))
         });
-        match before.iter().find(|it| !after.contains(it)) {
-            Some((name, _)) => Err(
-                say!(lang, zh: "{name}的时钟被改动了。", en: "The clock of {name} was changed."),
-            ),
-            None => Ok(()),
+        if after.is_none() {
+            return Err(say!(lang,
+                zh: "存储{name}被删掉或改名了。",
+                en: "The store {name} was removed or renamed."));
         }
+        if before != after {
+            return Err(say!(lang,
+                zh: "{name}的初始数据被改动了。",
+                en: "What {name} holds at the start was changed."));
+        }
+    }
+    let [before, after] = [given, own].map(|it| {
+        let clients = it.cast.clients.iter().zip(it.clients.iter().map(|it| it.clock));
+        let locks = it.cast.locks.iter().zip(it.locks.iter().map(|it| it.clock));
+        clients.chain(locks).filter(|(_, clock)| *clock != Default::default()).collect::<Vec<_>>()
+    });
+    match before.iter().find(|it| !after.contains(it)) {
+        Some((name, _)) => {
+            Err(say!(lang, zh: "{name}的时钟被改动了。", en: "The clock of {name} was changed."))
+        }
+        None => Ok(()),
     }
 }
 

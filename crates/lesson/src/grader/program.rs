@@ -43,7 +43,7 @@ pub fn result_stores(program: &Program) -> Vec<String> {
 }
 
 /// The steps of all workers, whether or not a run gets there.
-fn all_steps(program: &Program, stores: &[String]) -> Vec<Step> {
+pub fn all_steps(program: &Program, stores: &[String]) -> Vec<Step> {
     let with_worker = |step: Step| Step { text: format!("{} {}", step.subject, step.text), ..step };
     steps(program.statements(), stores).into_iter().map(with_worker).collect()
 }
@@ -60,25 +60,8 @@ pub fn grade(
     same_clients(&names, &own_names, lang)?;
     let [before, after] = [given, own].map(|program| all_steps(program, &terms.stores));
     same_work(&before, &after, terms, lang)?;
-    let in_turn = (2..=names.len()).map(|count| &names[..count]);
-    for group in names.chunks(1).chain(in_turn) {
-        let [before, after] = [given, own].map(|it| Trial::new(it, group));
-        if after.run.cut {
-            return Ok(Outcome::cut(lang));
-        }
-        let needs_lock = match terms.stake() {
-            Some(Stake::Goals) => Vec::new(),
-            // Without a lock, nobody releases another's.
-            Some(Stake::ForeignRelease) => sent_writes(&after.parsed, &after.run),
-            _ => after.blind_writes(&terms.stores),
-        };
-        keeps_lock(&sent_writes(&before.parsed, &before.run), &needs_lock, lang)?;
-        let Some(what) = before.is_missed_by(&after, &terms.stores, lang) else { continue };
-        let who = group.join(&say!(lang, zh: "、", en: ", "));
-        return Err(match group.len() {
-            1 => say!(lang, zh: "{who}单独运行时，{what}。", en: "When {who} runs alone, {what}."),
-            _ => say!(lang, zh: "{who}依次运行时，{what}。", en: "When {who} run in turn, {what}."),
-        });
+    if let Err(outcome) = same_results(given, own, &terms.stores, terms.stake(), lang) {
+        return Ok(outcome);
     }
     if let Some(rules) = &terms.level {
         return Ok(rules.grade(parsed.text(), lang));
@@ -112,9 +95,55 @@ pub fn grade(
     }
 }
 
+/// Checks that the workers get as much done as the given ones, alone and in turns. `stake` says which writes need the lock.
+pub fn same_results(
+    given: &Program,
+    own: &Program,
+    stores: &[String],
+    stake: Option<Stake>,
+    lang: Lang,
+) -> Result<(), Outcome> {
+    let names: Vec<_> = given.workers.iter().map(|worker| worker.name.clone()).collect();
+    let in_turn = (2..=names.len()).map(|count| &names[..count]);
+    for group in names.chunks(1).chain(in_turn) {
+        let [before, after] = [given, own].map(|it| Trial::new(it, group));
+        if after.run.cut {
+            return Err(Outcome::cut(lang));
+        }
+        let needs_lock = match stake {
+            Some(Stake::Goals) => Vec::new(),
+            // Without a lock, nobody releases another's.
+            Some(Stake::ForeignRelease) => sent_writes(&after.parsed, &after.run),
+            _ => after.blind_writes(stores),
+        };
+        keeps_lock(&sent_writes(&before.parsed, &before.run), &needs_lock, lang)
+            .map_err(Outcome::Fail)?;
+        let Some(what) = before.is_missed_by(&after, stores, lang) else { continue };
+        let who = group.join(&say!(lang, zh: "、", en: ", "));
+        return Err(Outcome::Fail(match group.len() {
+            1 => say!(lang, zh: "{who}单独运行时，{what}。", en: "When {who} runs alone, {what}."),
+            _ => say!(lang, zh: "{who}依次运行时，{what}。", en: "When {who} run in turn, {what}."),
+        }));
+    }
+    Ok(())
+}
+
 /// Checks that each worker has the exercise's writes and jobs, and no other writes.
 fn same_work(before: &[Step], after: &[Step], terms: &Terms, lang: Lang) -> Result<(), String> {
     let does = |given: &Step, own: &Step| given.is_done_by(own) && given.mishaps == own.mishaps;
+    if let Some(step) = missing_work(before, after, does) {
+        return Err(step.is_missing(lang));
+    }
+    let added = added_write(before, after, &terms.document.parsed, does);
+    added.map_or(Ok(()), |step| Err(step.is_new(lang)))
+}
+
+/// The first write, job or read of the given steps that none of the others `does`.
+pub fn missing_work<'s>(
+    before: &'s [Step],
+    after: &[Step],
+    does: fn(&Step, &Step) -> bool,
+) -> Option<&'s Step> {
     let is_work = |step: &&Step| match &step.what {
         What::Write(_) | What::Job(..) => true,
         // A read that only prepares a write may go, as in `write +1`.
@@ -122,12 +151,16 @@ fn same_work(before: &[Step], after: &[Step], terms: &Terms, lang: Lang) -> Resu
             .any(|it| it.written().is_some_and(|it| it.target == *target)),
         What::Acquire | What::Guard(_) | What::Retry | What::Trouble(_) | What::Other(_) => false,
     };
-    if let Some(step) =
-        before.iter().filter(is_work).find(|it| !after.iter().any(|own| does(it, own)))
-    {
-        return Err(step.is_missing(lang));
-    }
-    let scene = &terms.document.parsed;
+    before.iter().filter(is_work).find(|it| !after.iter().any(|own| does(it, own)))
+}
+
+/// The first write that neither `does` nor undoes one of the given steps. `scene` has the goals.
+pub fn added_write<'s>(
+    before: &[Step],
+    after: &'s [Step],
+    scene: &Parsed,
+    does: fn(&Step, &Step) -> bool,
+) -> Option<&'s Step> {
     let undoes = |given: &Step, own: &Step| {
         let both = given.written().zip(own.written());
         both.is_some_and(|(given, own)| {
@@ -139,8 +172,7 @@ fn same_work(before: &[Step], after: &[Step], terms: &Terms, lang: Lang) -> Resu
             own.undoing && given.target == own.target && (is_inverse || !is_named)
         })
     };
-    let is_new = |own: &&Step| {
+    after.iter().find(|own| {
         own.written().is_some() && !before.iter().any(|it| does(it, own) || undoes(it, own))
-    };
-    after.iter().find(is_new).map_or(Ok(()), |step| Err(step.is_new(lang)))
+    })
 }

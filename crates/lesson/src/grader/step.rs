@@ -82,6 +82,21 @@ impl From<Travel> for Mishaps {
     }
 }
 
+impl Mishaps {
+    /// Whether the other request has at least this much trouble.
+    pub fn are_kept_by(self, own: Self) -> bool {
+        self.delay <= own.delay
+            && (own.lost || !self.lost)
+            && (own.reply_lost || !self.reply_lost)
+            && (own.copy.is_some() || self.copy.is_none())
+    }
+
+    /// For a program, whose search delays every message by itself.
+    pub fn without_delay(self) -> Self {
+        Self { delay: None, ..self }
+    }
+}
+
 impl Step {
     /// Whether a student's step does the work of this one. It may have gained a guard, a key or a minimum.
     pub fn is_done_by(&self, own: &Self) -> bool {
@@ -177,10 +192,12 @@ pub fn steps(parsed: &Parsed, stores: &[String]) -> Vec<Step> {
             Action::Ask(ask) if ask.kind == AskKind::Acquire => {
                 Some((What::Acquire, Ms::ZERO, ask.travel.into()))
             }
-            Action::Ask(ask) if ask.kind == AskKind::Renew => Some(guard("renew")),
+            Action::Ask(ask) if ask.kind == AskKind::Renew => {
+                Some((What::Guard("renew"), Ms::ZERO, ask.travel.into()))
+            }
             Action::Raise { .. } => Some(guard("raise")),
             Action::Mint(_) => Some(guard("mint")),
-            Action::Ask(_) => other("release"),
+            Action::Ask(ask) => Some((What::Other("release"), Ms::ZERO, ask.travel.into())),
         },
         Statement::ClientFault(_, ClientFault::Crash { length, .. }) => {
             trouble(format!("crash {}", length.value), length.value)

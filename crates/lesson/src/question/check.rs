@@ -88,7 +88,12 @@ impl Problems<'_> {
         let mut lacks_reason = false;
         let mut is_missing = false;
         let mut names_others = false;
-        for (role, words) in question.texts() {
+        let mut checked = question.clone();
+        if question.is_prediction() {
+            // Published lessons explain a prediction in one of their two languages.
+            checked.explain = Words::default();
+        }
+        for (role, words) in checked.texts() {
             let is_left_out = words == Words::default();
             let needs_all_langs = match role {
                 TextRole::Needed | TextRole::Answer => true,

@@ -1,10 +1,10 @@
 //! A colleague's claim that some harm never happens. The author marks the right option, and the build runs the proof.
 
-use super::{choice::Choice, fix::Fix, proof::Proof, texts::TextRole};
+use super::{choice::Choice, fix::Fix, texts::TextRole};
 use crate::text::{Colours, Words};
 use serde::{Deserialize, Serialize};
 
-/// What a colleague says about some code. A page gets each field that isn't skipped.
+/// What a colleague says about some code.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Claim<Text = Words> {
     /// The colleague's words.
@@ -21,9 +21,6 @@ pub struct Claim<Text = Words> {
     pub picture: Option<Text>,
     /// What makes up for a wrong claim, if its author has written that.
     pub fix: Option<Box<Fix<Text>>>,
-    /// What decides whether the colleague is right. Only the build has it.
-    #[serde(skip)]
-    pub proof: Proof,
     /// One of them is right.
     pub options: Vec<ClaimOption<Text>>,
 }
@@ -71,7 +68,6 @@ impl<Text> Claim<Text> {
             figure: self.figure.clone(),
             picture: self.picture.as_ref().map(|picture| convert(TextRole::Verbatim, picture)),
             fix: self.fix.as_ref().map(|fix| Box::new(fix.map(convert))),
-            proof: self.proof.clone(),
         }
     }
 }

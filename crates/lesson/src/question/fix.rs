@@ -1,10 +1,10 @@
 //! The fix of a wrong claim: a second claim about the changed code, which holds.
 
-use super::{proof::Proof, texts::TextRole};
+use super::texts::TextRole;
 use crate::text::Words;
 use serde::{Deserialize, Serialize};
 
-/// What to change, and what that is good for. A page gets each field that isn't skipped.
+/// What to change, and what that is good for.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Fix<Text = Words> {
     /// The claim's whole listing with the change. Each line begins with `+`, `-` or a space.
@@ -21,22 +21,6 @@ pub struct Fix<Text = Words> {
     pub figure: Option<String>,
     /// Without such a figure, an order of the proof, as a timeline.
     pub picture: Option<Text>,
-    /// What only the build has.
-    #[serde(skip)]
-    pub evidence: FixEvidence,
-}
-
-/// What the build runs to check a fix.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct FixEvidence {
-    /// The promise has to hold here.
-    pub with: Proof,
-    /// The promise has to fail here.
-    pub without: Proof,
-    /// The harm that the promise denies, if no goal says that. It also applies to the figure.
-    pub property: Option<String>,
-    /// For each language, the SQL statements in its changed listing.
-    pub statements: Vec<Vec<String>>,
 }
 
 impl<Text> Fix<Text> {
@@ -49,7 +33,6 @@ impl<Text> Fix<Text> {
             link: self.link.clone(),
             figure: self.figure.clone(),
             picture: self.picture.as_ref().map(|picture| convert(TextRole::Verbatim, picture)),
-            evidence: self.evidence.clone(),
         }
     }
 }

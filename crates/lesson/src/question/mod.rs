@@ -12,7 +12,6 @@ mod fix;
 mod goal;
 pub mod interview;
 mod order;
-mod proof;
 mod quiz;
 mod texts;
 
@@ -23,9 +22,8 @@ pub use check::{Problem, ProblemCode, check};
 pub use choice::Choice;
 pub use choose::{Choose, ChooseKind, ChooseOption, Key};
 pub use claim::{Claim, ClaimOption};
-pub use fix::{Fix, FixEvidence};
+pub use fix::Fix;
 pub use goal::Goal;
 pub use order::{Order, Step};
-pub use proof::Proof;
 pub use quiz::{Answer, Kind, Question, Quiz};
 pub use texts::TextRole;

@@ -16,6 +16,7 @@ pub struct DraftProof {
     pub line: usize,
     pub text: String,
     pub property: Option<String>,
+    pub short_pauses: bool,
     pub is_fix: bool,
 }
 
@@ -78,17 +79,18 @@ pub fn check_none_is_misspelt(below_options: &[Node]) -> Result<(), Mistake> {
 
 impl DraftProof {
     fn read(fence: Fence, text: String, line: usize) -> Result<Self, Mistake> {
-        let mut proof = Self { line, text, property: None, is_fix: false };
+        let mut proof = Self { line, text, property: None, short_pauses: false, is_fix: false };
         for Word { name, value } in fence.words {
             match (name.to_lowercase().as_str(), value) {
                 ("fix", None) => proof.is_fix = true,
+                ("short-pauses", None) => proof.short_pauses = true,
                 ("property", Some(property)) => proof.property = Some(property),
                 _ => {
                     return Err(Mistake::new(
                         line,
                         bilingual!(
-                            zh: "不认识`{name}`：证明的语言后面只能写`fix`和`property=名字`",
-                            en: "`{name}` means nothing here: a proof's language can be followed by `fix` and `property=NAME`",
+                            zh: "不认识`{name}`：证明的语言后面只能写`fix`、`short-pauses`和`property=名字`",
+                            en: "`{name}` means nothing here: a proof's language can be followed by `fix`, `short-pauses` and `property=NAME`",
                         ),
                     ));
                 }

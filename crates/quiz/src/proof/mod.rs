@@ -1,10 +1,13 @@
-//! Runs the proofs of claims and fixes that are timelines or programs. A block and `lesson.toml` both use this, and the
-//! generator adds SQL.
+//! The one prover. A code block and `lesson.toml` both write a [`ClaimProofs`], and the [`Prover`] runs it.
 
+mod claim;
 mod picture;
-pub mod promise;
+mod promise;
+mod prover;
 mod trial;
-pub mod turns;
+mod verdict;
 
-pub use picture::{picture_of_claim, picture_of_fix};
-pub use trial::{Remark, Spot, Trial, Tried};
+pub use claim::{ClaimProofs, FixProofs, Proof};
+pub use promise::Promise;
+pub use prover::{ProvedClaim, Prover, SqlProver, TriedScript};
+pub use verdict::{Flaw, Part, Refusal, Spot, Verdict};

@@ -1,82 +1,51 @@
 //! Chooses the order of a proof that readers see.
 
-use super::{
-    promise::{Promise, is_broken},
-    trial::{Tried, finding_of},
-};
+use super::{claim::Proof, promise::Promise, trial::Trial};
 use fencelab::{
     explore::{
-        Answer,
         game::{Game, Stake, Terms},
+        program_of,
     },
     program::Document,
     sim::EventKind,
-    timeline::parse,
+    timeline::{format, parse},
 };
-use fencelab_lesson::question::{FixEvidence, Proof};
 
 /// For a wrong claim, a timeline as written if that shows the harm, and otherwise the explorer's failing order. For a
-/// right one, an order that holds. `None` if the harm has no timeline.
-#[must_use]
-pub fn picture_of_claim(proof: &Proof, tried: &Tried) -> Option<String> {
-    let is_timeline = tried.game.is_none();
-    match tried.answer {
-        Answer::Safe => Some(order_that_holds(proof)),
-        Answer::Broken if is_timeline && is_broken(&proof.text, proof.property.as_deref()) => {
-            Some(proof.text.clone())
+/// right one, an order that holds.
+pub(super) fn picture_of_claim(proof: &Proof, trial: &Trial) -> String {
+    match trial.report.broken.first() {
+        None => order_that_holds(proof),
+        Some(_) if !trial.document.is_program && Promise::of(proof).is_broken_by(&proof.text) => {
+            proof.text.clone()
         }
-        Answer::Broken => failing_order(tried),
-        Answer::Stopped | Answer::NothingToBreak => None,
+        Some(failing) => failing.text.clone(),
     }
-}
-
-fn failing_order(tried: &Tried) -> Option<String> {
-    let found = tried.report.as_ref().and_then(|report| match tried.stake {
-        Stake::Goals => report.broken.first(),
-        Stake::Property(property) => finding_of(property, report),
-        _ => None,
-    });
-    if let Some(finding) = found {
-        return Some(finding.text.clone());
-    }
-
-    // Only a game has faults, and looks for a foreign release.
-    let game = tried.game.as_ref()?;
-    let (timeline, _) = game.timeline(&game.shortest_break(&[])?)?;
-    Some(timeline)
 }
 
 /// The accident with the fix, as far as that allows. `accident` is the claim's picture.
-#[must_use]
-pub fn picture_of_fix(evidence: &FixEvidence, accident: Option<&str>) -> String {
-    let promise = Promise::of(evidence);
-    let replayed = accident.and_then(|accident| replayed(evidence, accident));
-    replayed
+pub(super) fn picture_of_fix(with: &Proof, without: &Proof, accident: Option<&str>) -> String {
+    let promise = Promise::of(with);
+    accident
+        .and_then(|accident| replayed(&with.text, &without.text, accident))
         .filter(|text| promise.applies_to(text) && !promise.is_broken_by(text))
-        .unwrap_or_else(|| order_that_holds(&evidence.with))
+        .unwrap_or_else(|| order_that_holds(with))
 }
 
 /// The steps of the explorer's accident with the fix's locks and stores, if the fix changes nothing else in a timeline.
-fn replayed(FixEvidence { with, without, .. }: &FixEvidence, accident: &str) -> Option<String> {
-    let steps = |text: &str| lines_of(text, |word| !is_declaration(word) && word != "expect");
-    let is_program = Document::parse(&with.text).is_program;
-    let is_written = steps(accident) == steps(&without.text);
-    if is_program || is_written || steps(&with.text) != steps(&without.text) {
+fn replayed(with: &str, without: &str, accident: &str) -> Option<String> {
+    let unfixed = steps(without);
+    if Document::parse(with).is_program || steps(accident) == unfixed || steps(with) != unfixed {
         return None;
     }
-    Some([lines_of(&with.text, is_declaration), steps(accident)].concat().join("\n"))
+    Some(program_of(&parse(with))?.scene + &steps(accident).join("\n"))
 }
 
-fn is_declaration(word: &str) -> bool {
-    ["lock", "store", "always", "finally"].contains(&word)
-}
-
-/// The lines of a timeline whose first word is wanted, in plain spelling.
-fn lines_of(timeline: &str, is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
-    let text = fencelab::timeline::format(timeline);
-    let lines = text.lines().map(str::trim).filter(|line| !line.starts_with('#'));
-    let wanted = lines.filter(|line| line.split_whitespace().next().is_some_and(&is_wanted));
-    wanted.map(str::to_owned).collect()
+/// The lines of a timeline's statements, in plain spelling.
+fn steps(timeline: &str) -> Vec<String> {
+    let parsed = parse(&format(timeline));
+    let lines = parsed.timeline.lines.iter().map(|line| parsed.whole_line(line.number));
+    lines.map(|line| line.of(parsed.text()).trim().to_owned()).collect()
 }
 
 /// A timeline as written. In a program, the first worker stalls where that matters most.

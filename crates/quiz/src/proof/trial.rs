@@ -1,186 +1,257 @@
-//! Tries every order of a timeline or a program.
+//! Judges what the explorer has found in a timeline or a program.
 
+use super::verdict::{Flaw, Spot, Verdict};
 use fencelab::{
-    explore::{
-        self, Answer, Finding, Options, Report,
-        game::{Game, Stake},
-    },
+    explore::{Answer, Problem, Report, game::Stake},
+    pick,
     program::Document,
-    timeline::{Diagnostic, Severity, ast::Property},
+    timeline::{Diagnostic, ast::Property},
+    wording,
 };
-use fencelab_lesson::{Words, bilingual, holds, level, question::Proof};
-use std::ops::ControlFlow;
+use fencelab_lesson::{Words, bilingual};
 
-/// What a mistake or a warning is about.
-pub enum Spot {
-    /// A line of the proof, from 1.
-    Line(u32),
-    /// A field of its claim or its fix.
-    Field(String),
-}
+/// What counts if a proof has neither goals nor a property.
+const HARMS: [Problem; 7] = [
+    Problem::Property(Property::AcknowledgedWriteLost),
+    Problem::Property(Property::EffectDoubled),
+    Problem::Property(Property::Oversold),
+    Problem::Property(Property::PartialEffect),
+    Problem::Property(Property::JobRanTwice),
+    Problem::Property(Property::StaleReadServed),
+    Problem::Deadlock,
+];
 
-/// A mistake or a warning.
-pub struct Remark {
-    /// Where it is.
-    pub spot: Spot,
-    /// What's wrong, and what to do.
-    pub message: Words,
-}
-
-impl Remark {
-    fn of_field(field: &str, message: Words) -> Self {
-        Self { spot: Spot::Field(field.to_owned()), message }
-    }
-
-    pub(crate) fn of_diagnostic(found: &Diagnostic) -> Self {
-        let message = Words::of(|lang| format!("{}: {}", found.message(lang), found.help(lang)));
-        Self { spot: Spot::Line(found.line + 1), message }
-    }
-}
-
-/// A proof, and how to judge it.
-pub struct Trial<'a> {
-    /// It isn't SQL.
-    pub proof: &'a Proof,
-    /// For a fix that promises less than the colleague, the harm that it doesn't deny.
-    pub conceded: Option<&'a str>,
-    /// Whether any harm counts if the proof has neither goals nor a property. Otherwise, that's a mistake.
-    pub counts_any_harm: bool,
-    /// Each search stops after this many states.
-    pub states_max: u32,
-}
-
-/// What came of a trial.
-pub struct Tried {
-    /// The answer about what the claim denies.
-    pub answer: Answer,
-    /// The proof's own warnings, and one if it may have missed its harm.
-    pub warnings: Vec<Remark>,
-    /// All that the explorer has found, without the proof's faults.
-    pub report: Option<Report>,
-    /// What the claim denies. [`Stake::Goals`] also stands for any harm.
+/// A timeline or a program of which every order was tried.
+pub(super) struct Trial {
+    pub(super) document: Document,
+    pub(super) report: Report,
     pub(super) stake: Stake,
-    /// The proof, if it's a program.
-    pub(super) game: Option<Game>,
 }
 
-impl<'a> Trial<'a> {
-    /// The trial of a proof that `lesson.toml` names.
-    #[must_use]
-    pub fn of_file(proof: &'a Proof) -> Self {
-        let states_max = Options::default().states_max;
-        Self { proof, conceded: None, counts_any_harm: false, states_max }
-    }
-
-    /// # Errors
-    /// The first mistake in the proof or in its terms.
-    pub fn run(&self) -> Result<Tried, Remark> {
-        let Proof { text, property, short_pauses, faults, .. } = self.proof;
-        let document = Document::parse(text);
-        if let Some(error) = document.errors().next() {
-            return Err(Remark::of_diagnostic(error));
+impl Trial {
+    /// `unfixed` is the same without the fix, if this is the proof of one.
+    pub(super) fn verdict(&self, unfixed: Option<&Self>) -> Verdict {
+        let report = &self.report;
+        if let Some(first) = report.broken.first() {
+            let harm = Words::of(|lang| wording::report::short_answer(report, lang));
+            return Verdict::Fails { harm, order: Words::alike(&first.text) };
         }
 
-        let terms = level::terms(property.as_deref(), *short_pauses, faults)
-            .map_err(|mistake| Remark::of_field(&mistake.path, mistake.message))?;
-        let stake = terms.stake;
-        let is_about_any_harm = stake == Stake::Goals && document.parsed.timeline.goals.is_empty();
-        if is_about_any_harm && !self.counts_any_harm {
-            return Err(Remark::of_field(
-                "proof",
+        let ruled_out: Vec<Problem> =
+            report.risks.problems.iter().copied().filter(|risk| self.denies(*risk)).collect();
+        let flaw = self.idle_part().or_else(|| match unfixed {
+            Some(unfixed) => self.flaw_of_fix(unfixed),
+            None => self.flaw_of_claim(&ruled_out),
+        });
+        if let Some(flaw) = flaw {
+            return Verdict::Empty(flaw);
+        }
+
+        Verdict::Holds(
+            self.sentence(&unfixed.map_or(ruled_out, |unfixed| unfixed.harms().collect())),
+        )
+    }
+
+    /// Says that no order has these problems, or misses a goal.
+    fn sentence(&self, problems: &[Problem]) -> Words {
+        let report = &self.report;
+        let Words { zh, en } = Words::of(|lang| {
+            let named =
+                problems.iter().copied().filter(|problem| !matches!(problem, Problem::Goal(_)));
+            let all = named.chain((0..report.goals.len()).map(Problem::Goal));
+            let sentences: Vec<_> =
+                all.map(|problem| wording::report::ruled_out(problem, report, lang)).collect();
+            sentences.join(pick!(lang, zh: "", en: " "))
+        });
+        let states = report.states;
+        if report.options.short_pauses {
+            bilingual!(
+                zh: "{zh}只要暂停不超过租约，全部{states}个状态都是如此。",
+                en: "{en} That holds in all {states} states, if no pause outlasts a lease.",
+            )
+        } else {
+            bilingual!(zh: "{zh}全部{states}个状态都是如此。", en: "{en} That holds in all {states} states.")
+        }
+    }
+
+    /// What makes the text broken.
+    pub(super) fn harms(&self) -> impl Iterator<Item = Problem> {
+        self.report.broken.iter().map(|finding| finding.problem)
+    }
+
+    fn denies(&self, problem: Problem) -> bool {
+        match (self.stake, problem) {
+            (_, Problem::Goal(_)) | (Stake::ForeignRelease, Problem::ForeignRelease) => true,
+            (Stake::Property(denied), Problem::Property(property)) => denied == property,
+            (Stake::Goals, _) => self.report.goals.is_empty() && HARMS.contains(&problem),
+            _ => false,
+        }
+    }
+
+    /// Why the text gives its answer for another reason than its author means, whichever answer that is.
+    pub(super) fn slip(&self) -> Option<Flaw> {
+        if let Some(line) = self.report.risks.impossible_goal {
+            return Some(Flaw::unproved(
+                Spot::Line(line + 1),
                 bilingual!(
-                    zh: "同事说不会出什么问题？写上property，例如\"acknowledged-write-lost\"，或者在proof里写目标（always……）",
-                    en: "which harm does the colleague deny? Add a `property`, such as \"acknowledged-write-lost\", or a goal in the proof (`always …`)",
+                    zh: "不管哪些写入生效，都达不到这个目标，所以它会让任何说法出错：请检查它的值，以及存储的初始值",
+                    en: "no choice of the writes meets this goal, so it would make any claim wrong: check its value, and what the store holds at the start",
                 ),
             ));
         }
-        let game = Game::new(text, terms);
-        if game.is_none() && (stake == Stake::ForeignRelease || !faults.is_empty()) {
-            return Err(Remark::of_field(
-                "proof",
+        self.report.drops_short_pauses.then(|| Flaw::unproved(Spot::Whole, bilingual!(
+            zh: "这段证明假定暂停都很短，可它自己就有一次超过租约的暂停或延迟：请缩短它，或者去掉这个假定",
+            en: "this proof assumes short pauses, but has a pause or a delay that outlasts a lease: shorten it, or drop the assumption",
+        )))
+    }
+
+    /// A part of the text that no order has put to the test.
+    fn idle_part(&self) -> Option<Flaw> {
+        let report = &self.report;
+        if report.answer != Answer::Safe {
+            let Words { zh, en } = Words::of(|lang| wording::report::short_answer(report, lang));
+            return Some(Flaw::unproved(
+                Spot::Whole,
                 bilingual!(
-                    zh: "用faults或foreign-release时，proof要写成程序（worker A, B:），不能是时间线",
-                    en: "with `faults` or `foreign-release`, the proof has to be a program (`worker A, B:`), and not a timeline",
+                    zh: "这段证明既没找到问题，也不能说明安全。{zh}",
+                    en: "this proof neither finds harm nor rules it out. {en}",
                 ),
             ));
         }
-
-        let options = Options {
-            short_pauses: *short_pauses,
-            states_max: self.states_max,
-            ..Options::default()
-        };
-        let report = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
-        let answer = match (&game, stake) {
-            (Some(game), _) if !is_about_any_harm => game.answer(self.states_max),
-            (None, Stake::Property(property)) => self.answer_about(property, report.as_ref()),
-            _ => report.as_ref().map_or(Answer::Stopped, |report| report.answer),
-        };
-
-        let own = document.diagnostics.iter().filter(|found| found.severity != Severity::Error);
-        let mut warnings: Vec<_> = own.map(Remark::of_diagnostic).collect();
-        if let Some(report) = &report {
-            warnings.extend(self.doubts(report, answer));
+        if let Some(line) = report.unreached.first() {
+            return Some(Flaw::unproved(
+                Spot::Line(line + 1),
+                bilingual!(
+                    zh: "没有哪种顺序执行到这一行，所以它没有得到证明：请删掉它，或者让它能被执行到。要让响应丢失，就在那次写入后面加上`reply lost`",
+                    en: "no order reaches this line, so the proof says nothing about it: take it out, or let an order get here. For an answer that gets lost, add `reply lost` after the write",
+                ),
+            ));
         }
-        Ok(Tried { answer, warnings, report, stake, game })
+        report.accepts_no_write.then(|| Flaw::unproved(Spot::Whole, bilingual!(
+            zh: "没有任何写入被接受过，所以什么也没证明：请检查存储的条件和初始值",
+            en: "no write is ever accepted, so this proves nothing: check what the store accepts, and what it holds at the start",
+        )))
     }
 
-    /// Why a safe answer may say less than its author means.
-    fn doubts(&self, report: &Report, answer: Answer) -> Vec<Remark> {
-        // The report has no faults, and those may reach more.
-        let mut doubts = if self.proof.faults.is_empty() { idle_lines(report) } else { Vec::new() };
-
-        let mut harms = report.broken.iter().map(|finding| finding.problem.as_text());
-        let other_harm = harms.find(|harm| Some(*harm) != self.conceded);
-        if let Some(harm) = other_harm.filter(|_| answer == Answer::Safe) {
-            doubts.push(Remark::of_field("property", bilingual!(
-                zh: "这个property不会被违反，可proof会出别的问题（{harm}）：要排除的是哪一个？",
-                en: "this property always holds, but the proof goes wrong in another way (`{harm}`): which of them is meant to be ruled out?",
-            )));
+    fn flaw_of_claim(&self, ruled_out: &[Problem]) -> Option<Flaw> {
+        if let Some(harm) = self.report.harm.first() {
+            let Words { zh, en } = Words::of(|lang| wording::report::finding(harm, lang));
+            let message = bilingual!(
+                zh: "要证明的事成立，可这段证明会出别的问题，目标或`property`也许太弱了：请把同事说的话写全，或者删掉和它无关的步骤。{zh}",
+                en: "what is denied never happens, but the proof goes wrong in another way, so its goals or its `property` may be too weak: state all that the colleague claims, or take out the steps that aren't about that. {en}",
+            );
+            return Some(Flaw::unproved(
+                Spot::Whole,
+                with_order(&message, &Words::alike(&harm.text)),
+            ));
         }
-        doubts
+        if ruled_out.is_empty() {
+            let goal = (!self.report.goals.is_empty()).then_some(Problem::Goal(0));
+            let named = match self.stake {
+                Stake::Property(property) => Some(Problem::Property(property)),
+                Stake::ForeignRelease => Some(Problem::ForeignRelease),
+                _ => goal,
+            };
+            return Some(nothing_to_break(named));
+        }
+        self.report.risks.unused_read.map(|line| Flaw::unproved(Spot::Line(line + 1), bilingual!(
+            zh: "读到的值没有用到，所以它过时了也看不出来：请在用它算出的写入后面加上`from read`，或者用`if value …`判断它，或者删掉这一行",
+            en: "nothing uses what is read here, so a stale value couldn't show: end the write that's computed from it with `from read`, test it with `if value …`, or take it out",
+        )))
     }
 
-    /// The answer about one property of a timeline.
-    fn answer_about(&self, property: Property, report: Option<&Report>) -> Answer {
-        if holds(&self.proof.text, &format!("expect {} violated", property.as_text())) == Ok(true) {
-            return Answer::Broken;
+    /// A fix may promise less than its claim, but mustn't trade its harm for another, or hide it from the search.
+    fn flaw_of_fix(&self, unfixed: &Self) -> Option<Flaw> {
+        let known = unfixed.report.broken.iter().chain(&unfixed.report.harm);
+        let known: Vec<_> = known.map(|finding| finding.problem).collect();
+        if let Some(harm) = self.report.harm.iter().find(|harm| !known.contains(&harm.problem)) {
+            let Words { zh, en } = Words::of(|lang| wording::report::finding(harm, lang));
+            let message = bilingual!(
+                zh: "改法兑现了承诺，却带来了原来没有的问题。{zh}",
+                en: "the fix keeps its promise, but goes wrong in a way that the claim's proof doesn't. {en}",
+            );
+            return Some(Flaw::unproved(
+                Spot::Whole,
+                with_order(&message, &Words::alike(&harm.text)),
+            ));
         }
-        let Some(report) = report else { return Answer::Stopped };
-        if finding_of(property, report).is_some() {
-            return Answer::Broken;
-        }
-        match report.answer {
-            // The claim doesn't deny the harm that was found.
-            Answer::Broken if report.complete => Answer::Safe,
-            Answer::Broken => Answer::Stopped,
-            other => other,
-        }
+
+        // To do without the cache or the second lock is itself the fix.
+        let may_go = [Problem::Property(Property::StaleReadServed), Problem::Deadlock];
+        let is_hidden = |harm: &Problem| {
+            unfixed.report.risks.problems.contains(harm)
+                && !self.report.risks.problems.contains(harm)
+        };
+        let hidden = unfixed.harms().filter(|harm| !may_go.contains(harm)).find(is_hidden)?;
+        Some(nothing_to_break(Some(hidden)))
     }
 }
 
-/// The explorer's order that violates this property.
-pub(super) fn finding_of(property: Property, report: &Report) -> Option<&Finding> {
-    let mut findings = report.broken.iter().chain(&report.harm).chain(&report.possible);
-    findings.find(|finding| finding.problem == explore::Problem::Property(property))
+/// Says what it takes to put this problem at risk or, for `None`, any harm.
+fn nothing_to_break(problem: Option<Problem>) -> Flaw {
+    use Property::{
+        EffectDoubled, GrantOrderBroken, JobRanTwice, Oversold, PartialEffect, StaleReadServed,
+        TwoBelieveTheyHold,
+    };
+    let Words { zh, en } = match problem {
+        None => bilingual!(
+            zh: "两个worker在同一把锁下写同一行，或者做同一个任务，或者有请求在`reply lost`以后重发",
+            en: "two workers that write one row under one lock, or do one job, or a request that's repeated after `reply lost`",
+        ),
+        Some(Problem::Goal(_)) => bilingual!(
+            zh: "两个worker写目标的那一行，或者有写入在`reply lost`以后重发，而且这些写入要有可能违反目标",
+            en: "two workers that write the goal's row, or a write that's repeated after `reply lost`, and values that could miss the goal",
+        ),
+        Some(Problem::Property(EffectDoubled)) => bilingual!(
+            zh: "一次在`reply lost`以后重发的写入，或者两次`key`相同的写入",
+            en: "a write that's repeated after `reply lost`, or two writes with one `key`",
+        ),
+        Some(Problem::Property(Oversold)) => bilingual!(
+            zh: "两个worker减同一行，而且加起来超过它的初始值",
+            en: "two workers that subtract more from one row than it holds",
+        ),
+        Some(Problem::Property(PartialEffect)) => bilingual!(
+            zh: "一个写两处的`task`，其中一处还有别的worker在写",
+            en: "a `task` that writes to two places, one of which another worker writes, too",
+        ),
+        Some(Problem::Property(JobRanTwice)) => bilingual!(
+            zh: "两个worker做同名的任务（`work 5s task daily`），或者在同一把锁下做任务",
+            en: "two workers whose jobs have one name (`work 5s task daily`), or one lock",
+        ),
+        Some(Problem::Property(StaleReadServed)) => bilingual!(
+            zh: "一次`read from cache`，读的是另一个worker写的行",
+            en: "a `read from cache` of a row that another worker writes",
+        ),
+        Some(Problem::Property(GrantOrderBroken | TwoBelieveTheyHold)) => {
+            bilingual!(zh: "两个worker申请同一把锁", en: "two workers that acquire one lock")
+        }
+        Some(Problem::ForeignRelease) => {
+            bilingual!(zh: "两个worker申请并释放同一把锁", en: "two workers that acquire and release one lock")
+        }
+        Some(_) => bilingual!(
+            zh: "两个worker先申请同一把锁，再写同一行",
+            en: "two workers that acquire one lock, and then write one row",
+        ),
+    };
+    Flaw::unproved(
+        Spot::Whole,
+        bilingual!(
+            zh: "这段证明里没有什么可能出错，所以什么也没证明：它需要{zh}",
+            en: "there's nothing to break in this proof, so it proves nothing: it needs {en}",
+        ),
+    )
 }
 
-/// A proof that never writes is safe for a trivial reason.
-fn idle_lines(report: &Report) -> Vec<Remark> {
-    let mut remarks = Vec::new();
-    for line in &report.unreached {
-        let message = bilingual!(
-            zh: "没有哪种顺序执行到这一行，所以它没有得到证明",
-            en: "no order reaches this line, so the proof says nothing about it",
-        );
-        remarks.push(Remark { spot: Spot::Line(line + 1), message });
-    }
-    if report.accepts_no_write {
-        let message = bilingual!(
-            zh: "没有任何写入被接受过，所以什么也没证明",
-            en: "no write is ever accepted, so this proves nothing",
-        );
-        remarks.push(Remark { spot: Spot::Line(1), message });
-    }
-    remarks
+/// A message, and below it an order.
+pub(super) fn with_order(message: &Words, order: &Words) -> Words {
+    Words::of(|lang| {
+        let lines = order.in_lang(lang).lines().filter(|line| !line.is_empty());
+        lines.fold(message.to_lang(lang), |text, line| format!("{text}\n    {line}"))
+    })
+}
+
+/// A text's error or warning. Either is a mistake in a proof.
+pub(super) fn flaw_of_diagnostic(found: &Diagnostic) -> Flaw {
+    let message = Words::of(|lang| format!("{}: {}", found.message(lang), found.help(lang)));
+    Flaw::unreadable(Spot::Line(found.line + 1), message)
 }

@@ -49,8 +49,9 @@ fn told(mistakes: &[Mistake]) -> String {
 
 /// Asserts that the block's one mistake says this, in the first line that has `place`.
 fn assert_mistake(text: &str, place: &str, words: &str) {
-    let mistakes = told(&read(text).expect_err(text));
+    let found = read(text).expect_err(text);
+    let mistakes = told(&found);
     let line = text.lines().position(|line| line.contains(place)).expect(place) + 1;
     let is_there = mistakes.starts_with(&format!("{line}: ")) && mistakes.contains(words);
-    assert!(is_there && mistakes.lines().count() == 1, "{line}: {words}\n{mistakes}\n{text}");
+    assert!(is_there && found.len() == 1, "{line}: {words}\n{mistakes}\n{text}");
 }

@@ -1,15 +1,15 @@
-//! Keys, fixes, their pictures, and the limits of a block.
+//! Where a block names a refusal, its pictures, and its limits. The rules have their table in tests/cases/proofs.toml.
 
 use super::{assert_mistake, changed, claim, claim_with, readme, told};
-use crate::{proof::promise::is_broken, read};
+use crate::{page::code_blocks, read};
 use fencelab_lesson::holds;
 
 const SAYS_YES: [(&str, &str); 2] = [("Yes. A has", "No. A has"), ("No. However", "Yes. However")];
 const FENCED: (&str, &str) = ("accepts any", "accepts token > seen");
-const LOST: Option<&str> = Some("acknowledged-write-lost");
 
 const COUNTER: &str =
     "lock L\nstore Count = 0\nworker A, B:\n  acquire\n  read\n  write +1 from read\n  release\n";
+const LOST: &str = "expect acknowledged-write-lost violated";
 const GOAL: &str = "finally Count = 2\n";
 
 /// A claim whose key says that it's wrong.
@@ -26,92 +26,50 @@ fn picture(text: &str) -> String {
 }
 
 #[test]
-fn every_order_decides_the_key() {
+fn a_refusal_names_the_key_the_proof_or_one_of_its_lines() {
     assert_mistake(&claim_with(&SAYS_YES), "[x]", "says yes, but an order of the proof goes wrong");
     assert_mistake(&claim_with(&[FENCED]), "[x]", "says no, but no order");
-    assert!(claim(&changed(&claim_with(&SAYS_YES), &[FENCED])).is_true());
-    assert_mistake(
-        &changed(&claim_with(&SAYS_YES), &[("pause 15s", "pause 1s")]),
-        "[x]",
-        "says yes",
-    );
-}
-
-#[test]
-fn goals_decide_and_otherwise_a_property_or_any_harm() {
-    let late_write = ("```timeline", "```timeline property=non-holder-write-accepted");
-    assert!(!claim(&claim_with(&[FENCED, late_write])).is_true());
     assert_mistake(
         &claim_with(&[("```timeline", "```timeline property=oversold")]),
         "[x]",
         "says no",
     );
-
-    assert!(!claim(&about("program", COUNTER)).is_true());
-    assert!(!claim(&about("program", &format!("{COUNTER}{GOAL}"))).is_true());
-    assert_mistake(&about("program", &format!("{COUNTER}always Count <= 2\n")), "[x]", "says no");
-
-    let both = read(&about("program property=oversold", &format!("{COUNTER}{GOAL}")));
-    assert!(told(&both.expect("the goal is missed").warnings).contains("`property` is ignored"));
-}
-
-#[test]
-fn a_proof_that_decides_nothing_or_misses_its_own_expectation_is_a_mistake() {
-    let alone = "lock L\nstore S\nA acquire\nA write \"a\"\n";
-    assert_mistake(&about("timeline", alone), "```timeline", "neither finds harm nor rules it out");
+    assert_mistake(
+        &claim_with(&[("```timeline", "```timeline property=lost")]),
+        "```timeline",
+        "there is no `lost`",
+    );
     assert_mistake(
         &claim_with(&[("90\"", "90\" -> rejected")]),
         "-> rejected",
         "the store accepts",
     );
-}
-
-#[test]
-fn a_goal_that_no_order_meets_gets_a_warning_and_one_worker_proves_nothing() {
-    let mistyped = read(&about("program", &format!("{COUNTER}finally Count = 20\n")));
-    assert!(
-        told(&mistyped.expect("it's missed").warnings)
-            .starts_with("14: a goal is missed even when")
-    );
-
-    let alone = changed(
-        &about("program", &COUNTER.replace("A, B", "A")),
-        &[("[ ] Yes", "[x] Yes"), ("[x] No", "[ ] No")],
-    );
-    assert_mistake(&alone, "```program", "a single worker");
-}
-
-#[test]
-fn a_weak_goal_gets_a_warning() {
-    let weak = about("program", &format!("{COUNTER}always Count >= 0\n"))
-        .replace("[ ] Yes", "[x] Yes")
-        .replace("[x] No", "[ ] No");
-    assert!(told(&read(&weak).expect("it holds").warnings).contains("goes wrong in another way"));
-}
-
-#[test]
-fn a_retry_is_proved_only_with_a_lost_reply() {
-    let retry =
-        "store C = 0\nworker A:\n  write +1 key \"k\"\n  if unanswered: retry\nfinally C = 1\n";
-    assert_mistake(&about("program", retry), "retry", "add `reply lost`");
-
-    let lost = retry.replace("\"k\"", "\"k\" reply lost");
-    let once = lost.replace("= 0", "= 0 accepts key once");
-    assert!(claim(&with_fix(&about("program", &lost), "program", &once)).fix.is_some());
-
-    let never_lost = once.replace(" reply lost\n  if unanswered: retry", "");
     assert_mistake(
-        &with_fix(&about("program", &lost), "program", &never_lost),
-        "program fix",
-        "with the same faults",
+        &about("program", &format!("{COUNTER}finally Count = 20\n")),
+        "= 20",
+        "no choice of the writes",
     );
+}
+
+#[test]
+fn the_order_of_a_refusal_is_a_timeline_that_goes_wrong() {
+    let lucky = changed(&claim_with(&SAYS_YES), &[("pause 15s", "pause 1s")]);
+    let mistakes = told(&read(&lucky).expect_err("the key is wrong"));
+    let (_, order) = mistakes.split_once('\n').expect("an order");
+    assert_eq!(holds(order, LOST), Ok(true), "{order}");
+}
+
+#[test]
+fn a_property_is_denied_beside_the_goals() {
+    let both = about("program property=oversold", &format!("{COUNTER}{GOAL}"));
+    assert!(!claim(&both).is_true());
 }
 
 #[test]
 fn the_picture_shows_the_harm() {
-    let written = claim(&readme()[0]).proof.text;
+    let written = code_blocks(&readme()[0]).remove(1).text;
     assert_eq!(picture(&readme()[0]), written);
-    assert!(is_broken(&picture(&claim_with(&[("pause 15s", "pause 1s")])), LOST));
+    assert_eq!(holds(&picture(&claim_with(&[("pause 15s", "pause 1s")])), LOST), Ok(true));
     assert_eq!(
         holds(&picture(&about("program", &format!("{COUNTER}{GOAL}"))), "expect Count = \"1\""),
         Ok(true)
@@ -135,7 +93,7 @@ fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
         [fix.promise, fix.limit],
         ["A still wakes up and writes, but never over B's price.", "One write a grant."]
     );
-    assert_eq!(fix.picture.expect("a picture"), fix.evidence.with.text);
+    assert_eq!(fix.picture.expect("a picture"), code_blocks(&readme()[1]).remove(1).text);
 
     for (piece, by) in
         [(" if lock", "if lock"), ("```diff\n", "```diff\n--- a/x\n+++ b/x\n@@ -1 +1 @@\n")]
@@ -183,27 +141,9 @@ fn a_fix_that_fails_or_is_incomplete_is_a_mistake() {
 }
 
 #[test]
-fn a_fix_has_to_do_all_the_work_and_keep_the_claims_goals() {
-    let leader = "lock L\nstore S accepts any\nworker A:\n  acquire\n  write \"1\"\n  write \"2\"\nworker B:\n  acquire\n  write \"3\"\n";
-    let once = with_fix(
-        &about("program property=acknowledged-write-lost", leader),
-        "program",
-        &changed(leader, &[FENCED]),
-    );
-    assert_mistake(&once, "program fix", "stops work that should be done");
-
-    let fenced = COUNTER.replace("= 0", "= 0 accepts token >= seen");
-    assert_mistake(
-        &with_fix(&about("program", &format!("{COUNTER}{GOAL}")), "program", &fenced),
-        "program fix",
-        "still goes wrong",
-    );
-}
-
-#[test]
 fn a_block_beyond_a_limit_is_refused() {
     let choice = "# Q\n- [x] a\n- [ ] b\n";
-    let steps = "  acquire\n  read\n  write +1\n  read\n  release\n".repeat(5);
+    let steps = "  acquire\n  read\n  write +1 from read\n  write +1\n  release\n".repeat(5);
     let large = format!("lock L\nstore S = 0\nworker A, B, C, D:\n{steps}always S >= 0\n");
     for (text, words) in [
         ("a".repeat(50_001), "50000 bytes"),

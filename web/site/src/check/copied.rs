@@ -9,30 +9,27 @@ use crate::{
         lesson::Lesson,
         link,
         pseudocode::{added_to, has_same_condition, statements_in},
+        questions::ClaimFiles,
         recipe::Recipe,
         spot,
     },
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::{
-    Words, bilingual,
-    question::{Claim, Fix, Kind},
-};
+use fencelab_lesson::{Words, bilingual, question::Fix};
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 pub fn check(book: &Book, report: &mut Report) {
     for (_, lesson) in book.prose() {
-        for item in lesson.items_of_toml() {
-            let Kind::Claim(Claim { fix: Some(fix), .. }) = &item.kind else { continue };
+        for (id, claim, files) in lesson.claims_of_toml() {
+            let Some(fix) = &claim.fix else { continue };
             for lang in book.langs.iter().copied() {
                 let faults = [
-                    ("code", fault_of_listing(fix, lang)),
-                    ("link", fault_of_link(fix, book, lang)),
+                    ("code", fault_of_listing(fix, files, lang)),
+                    ("link", fault_of_link(fix, files, book, lang)),
                 ];
                 for (field, fault) in faults {
                     let Some(message) = fault else { continue };
-                    let place = spot::of(&lesson.file, &format!("{}/fix/{field}", item.id));
-                    report.problem(place, message);
+                    report.problem(spot::of(&lesson.file, &format!("{id}/fix/{field}")), message);
                 }
             }
         }
@@ -40,8 +37,8 @@ pub fn check(book: &Book, report: &mut Report) {
 }
 
 /// A proof's worker stops at 0 rows or a duplicate key by itself. The reader's code doesn't, so a comment has to say it.
-fn fault_of_listing(fix: &Fix, lang: Lang) -> Option<Words> {
-    let statements = &fix.evidence.statements[lang as usize];
+fn fault_of_listing(fix: &Fix, files: &ClaimFiles, lang: Lang) -> Option<Words> {
+    let statements = &files.fix.as_ref()?.statements[lang as usize];
     let verbs = statements.iter().filter_map(|statement| statement.split_whitespace().next());
     let writes: Vec<_> =
         verbs.filter(|verb| ["INSERT", "UPDATE", "DELETE"].contains(verb)).collect();
@@ -64,7 +61,7 @@ fn fault_of_listing(fix: &Fix, lang: Lang) -> Option<Words> {
     ))
 }
 
-fn fault_of_link(fix: &Fix, book: &Book, lang: Lang) -> Option<Words> {
+fn fault_of_link(fix: &Fix, files: &ClaimFiles, book: &Book, lang: Lang) -> Option<Words> {
     let to = fix.link.as_deref()?;
     let tag = lang.as_tag();
     let listings = listings_at(to, book, lang);
@@ -79,7 +76,8 @@ fn fault_of_link(fix: &Fix, book: &Book, lang: Lang) -> Option<Words> {
         .iter()
         .flat_map(|listing| statements_in(&listing.code, listing.language))
         .collect();
-    let mut added = added_to(&fix.evidence.without.text, &fix.evidence.statements[lang as usize]);
+    let without = &files.proofs.fix.as_ref()?.without.text;
+    let mut added = added_to(without, &files.fix.as_ref()?.statements[lang as usize]);
     let missing = added.find(|own| !shown.iter().any(|other| has_same_condition(own, other)))?;
     Some(bilingual!(
         zh: "{tag}/{to}没有这条语句，换了名字的也没有：{missing}",
@@ -151,12 +149,10 @@ mod tests {
     use crate::content::book::Author;
     use std::path::Path;
 
-    fn fix_of(question: &str, book: &Book) -> Fix {
-        let mut items = book.lessons.iter().flat_map(Lesson::items);
-        match &items.find(|item| item.id == question).expect(question).kind {
-            Kind::Claim(Claim { fix: Some(fix), .. }) => (**fix).clone(),
-            _ => unreachable!("{question} has a fix"),
-        }
+    fn fix_of<'b>(question: &str, book: &'b Book) -> (Fix, &'b ClaimFiles) {
+        let mut claims = book.lessons.iter().flat_map(Lesson::claims_of_toml);
+        let (_, claim, files) = claims.find(|(id, ..)| *id == question).expect(question);
+        (*claim.fix.clone().expect("a fix"), files)
     }
 
     #[test]
@@ -170,12 +166,12 @@ mod tests {
             ("settlement", "0 rows"),
             ("settlement", "Duplicate"),
         ] {
-            let mut fix = fix_of(question, &book);
-            assert_eq!(fault_of_listing(&fix, Lang::En), None, "{question}");
+            let (mut fix, files) = fix_of(question, &book);
+            assert_eq!(fault_of_listing(&fix, files, Lang::En), None, "{question}");
             fix.patch.en = fix.patch.en.replace(comment, "");
-            let fault = fault_of_listing(&fix, Lang::En).expect(question);
+            let fault = fault_of_listing(&fix, files, Lang::En).expect(question);
             assert!(fault.en.contains(comment), "{}", fault.en);
-            assert_eq!(fault_of_listing(&fix, Lang::Zh), None, "{question}");
+            assert_eq!(fault_of_listing(&fix, files, Lang::Zh), None, "{question}");
         }
 
         for (question, to, message) in [
@@ -187,10 +183,10 @@ mod tests {
             ("export-job", "questions/job-table/#claim", "attempt = :mine"),
             ("pricing-leader", "questions/version/", "(fence, op)"),
         ] {
-            let mut fix = fix_of(question, &book);
-            assert_eq!(fault_of_link(&fix, &book, Lang::En), None, "{question}");
+            let (mut fix, files) = fix_of(question, &book);
+            assert_eq!(fault_of_link(&fix, files, &book, Lang::En), None, "{question}");
             fix.link = Some(to.to_owned());
-            let fault = fault_of_link(&fix, &book, Lang::En).expect(question);
+            let fault = fault_of_link(&fix, files, &book, Lang::En).expect(question);
             assert!(fault.en.contains(message), "{}", fault.en);
         }
     }

@@ -27,37 +27,44 @@ impl Display for Counts {
 /// The counts, and all problems.
 #[derive(Default)]
 pub struct Report {
-    pub counts: Counts,
+    pub(crate) counts: Counts,
+    /// The errors and warnings, each with its place and what to do about it.
     pub problems: Vec<Problem>,
+    /// A sentence about each key and fix that was proved, with its place.
+    pub proved: Vec<Problem>,
 }
 
 impl Report {
     /// Adds a problem: where it is, what's wrong, and what to do, in both languages.
-    pub fn problem(&mut self, place: impl Display, message: Words) {
+    pub(crate) fn problem(&mut self, place: impl Display, message: Words) {
         self.problems.push(Problem::new(message).at(place));
     }
 
     /// Adds a problem that stops only this project's lessons.
-    pub fn warning(&mut self, place: impl Display, message: Words) {
+    pub(crate) fn warning(&mut self, place: impl Display, message: Words) {
         self.problems.push(Problem::warning(message).at(place));
     }
 
     /// Adds a problem of a file that several questions may use.
-    pub fn once(&mut self, problem: Problem) {
+    pub(crate) fn once(&mut self, problem: Problem) {
         if !self.problems.contains(&problem) {
             self.problems.push(problem);
         }
     }
 
     /// Adds a problem of a question.
-    pub fn question(&mut self, place: impl Display, found: fencelab_lesson::question::Problem) {
+    pub(crate) fn question(
+        &mut self,
+        place: impl Display,
+        found: fencelab_lesson::question::Problem,
+    ) {
         self.problems
             .push(Problem::from(found.message).warning_if(found.code.is_style()).at(place));
     }
 
     /// For this project's lessons, every warning is an error. And they have something of every kind: where nothing was
     /// found, the check is broken.
-    pub fn be_strict(&mut self) {
+    pub(crate) fn be_strict(&mut self) {
         self.problems = self.problems.drain(..).map(|it| it.warning_if(false)).collect();
         for (what, _) in self.counts.0.iter().filter(|(_, number)| *number == 0) {
             self.problems.push(Problem::new(bilingual!(

@@ -1,7 +1,7 @@
 //! A figure of connections: `[connections.NAME]` in `lesson.toml`. Reading it runs its SQL scripts in every order.
 
 use crate::{
-    content::{folder::Folder, spot},
+    content::{folder::Folder, spot, sql_prover},
     problem::Problem,
 };
 use fencelab_lesson::{Words, WrongStep, bilingual};
@@ -85,11 +85,7 @@ fn read_script(folder: &Folder<'_>, script: ScriptFile) -> Result<ScheduledScrip
 
 /// A script's mistakes and what to do about them, with the line of the first.
 pub fn unreadable(mistake: &Mistake, file: &Path) -> Problem {
-    let told = |lang| {
-        let all = mistake.all().map(|own| format!("{}: {}", own.message(lang), own.help(lang)));
-        all.collect::<Vec<_>>().join("\n")
-    };
-    Problem::new(Words::of(told)).at(format!("{}:{}", file.display(), mistake.line))
+    Problem::new(sql_prover::told(mistake)).at(format!("{}:{}", file.display(), mistake.line))
 }
 
 fn no_figure(why: NoSchedules, file: &Path) -> Problem {

@@ -10,7 +10,7 @@ use crate::{
         layout,
         name::{is_name, twice},
         prose::{Directive, Heading, Prose},
-        questions::{self, PredictFile, QuizFile},
+        questions::{self, ClaimFiles, PredictFile, QuizFile},
         quiz_blocks,
         replaced::Successors,
         spot,
@@ -22,7 +22,7 @@ use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
 use fencelab_lesson::{
     Words, bilingual,
-    question::{Kind, Question, Quiz, interview::Interview},
+    question::{Claim, Kind, Question, Quiz, interview::Interview},
 };
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
@@ -62,6 +62,8 @@ pub struct Lesson {
     pub quizzes: BTreeMap<String, Quiz>,
     /// Where its prose has the quizzes, questions and options that are in code blocks.
     block_places: BTreeMap<String, String>,
+    /// The proofs of the claims in `lesson.toml`, by the question's id.
+    claim_files: BTreeMap<String, ClaimFiles>,
     /// Which of its questions have replaced which.
     pub successors: Successors,
     /// The ids of levels that it no longer shows, for attempts that began with them.
@@ -149,6 +151,14 @@ impl Lesson {
     /// Its questions in `lesson.toml`.
     pub fn items_of_toml(&self) -> impl Iterator<Item = &Question> {
         self.items().filter(|item| !self.is_in_block(&item.id))
+    }
+
+    /// The id of each claim in `lesson.toml`, the claim, and its proofs.
+    pub fn claims_of_toml(&self) -> impl Iterator<Item = (&str, &Claim, &ClaimFiles)> {
+        self.items().filter_map(|item| match &item.kind {
+            Kind::Claim(claim) => Some((item.id.as_str(), claim, self.claim_files.get(&item.id)?)),
+            _ => None,
+        })
     }
 
     /// The file and line of `QUESTION` or `QUESTION/OPTION`.
@@ -381,8 +391,9 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
     }
     let successors = Successors(file.quiz.iter().flat_map(QuizFile::successors).collect());
     let mut quizzes = BTreeMap::new();
+    let mut claim_files = BTreeMap::new();
     for quiz in file.quiz {
-        let quiz = questions::quiz(&folder, quiz)?;
+        let quiz = questions::quiz(&folder, quiz, &mut claim_files)?;
         let items = quiz.items.iter().map(|item| &item.id);
         items.chain([&quiz.id]).try_for_each(|name| is_name(&path, name))?;
         if let Some(quiz) = quizzes.insert(quiz.id.clone(), quiz) {
@@ -440,6 +451,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         covers_until,
         quizzes,
         block_places,
+        claim_files,
         successors,
         former_levels: file.former_levels,
         former_stars: file.former_stars,

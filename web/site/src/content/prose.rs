@@ -46,6 +46,8 @@ pub struct Prose {
     pub indented: Vec<usize>,
     /// What was wrong or doubtful when it was read.
     pub problems: Vec<Problem>,
+    /// What was proved about the claims in its code blocks.
+    pub proved: Vec<Problem>,
 }
 
 /// An event of the Markdown parser, and its line in the file, from 1.

@@ -3,6 +3,9 @@
 mod choice;
 mod file;
 mod fix;
+mod proofs;
+
+pub use proofs::{ClaimFiles, FixFiles};
 
 use crate::{
     content::{
@@ -114,9 +117,13 @@ pub fn predict(
     filled_in(&guess, timelines, folder.langs).map_err(|why| why.at(place()))
 }
 
-/// Reads a quiz, with the texts of its timelines.
-pub fn quiz(folder: &Folder<'_>, QuizFile { id, names, items }: QuizFile) -> Result<Quiz, Problem> {
-    let items = items.into_iter().map(|file| question(folder, file, &names));
+/// Reads a quiz, with the texts of its timelines. `claims` gets the proofs of its claims.
+pub fn quiz(
+    folder: &Folder<'_>,
+    QuizFile { id, names, items }: QuizFile,
+    claims: &mut BTreeMap<String, ClaimFiles>,
+) -> Result<Quiz, Problem> {
+    let items = items.into_iter().map(|file| question(folder, file, &names, claims));
     let items = items.collect::<Result<Vec<_>, Problem>>()?;
     let is_unused = |name: &&String| !items.iter().any(|question| uses_name(question, name));
     if let Some(name) = names.keys().find(is_unused) {
@@ -129,10 +136,11 @@ fn question(
     folder: &Folder<'_>,
     file: QuestionFile,
     names_of_quiz: &BTreeMap<String, Words>,
+    claims: &mut BTreeMap<String, ClaimFiles>,
 ) -> Result<Question, Problem> {
     let own_names = file.names.clone();
     let lists_facts = file.facts != Some(false);
-    let mut question = file.read(folder)?;
+    let mut question = file.read(folder, claims)?;
     let id = question.id.clone();
     let place = || spot::of(&folder.file(), &id);
 
@@ -194,7 +202,8 @@ fn filled_in(
             [Lang::Zh] if written.zh.is_empty() => Words::only(Lang::Zh, written.in_lang(Lang::Zh)),
             _ => written.clone(),
         };
-        if role == TextRole::Verbatim {
+        // A claim has no run to take facts from, and its words may quote a template.
+        if role == TextRole::Verbatim || matches!(question.kind, Kind::Claim(_)) {
             return Ok(words);
         }
         Ok(Words {

@@ -51,6 +51,7 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Pro
     static READ: Memo<Result<QuizBlock, Vec<Mistake>>> = Memo::new();
     let mut read = BlockQuizzes::default();
     let mut warnings = Vec::new();
+    let mut proved = Vec::new();
     let mut count = 0;
     for QuizSource { id, line: fence, text } in &prose.quizzes {
         let place = |line: usize| prose.place(fence + line);
@@ -68,7 +69,10 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Pro
         let mut items = Vec::new();
         for placed in block.questions {
             count += 1;
-            let PlacedQuestion { mut question, has_own_id, line, option_lines, language } = placed;
+            let sentences = placed.proved.iter().cloned();
+            proved.extend(sentences.map(|(line, sentence)| Problem::new(sentence).at(place(line))));
+            let PlacedQuestion { mut question, has_own_id, line, option_lines, language, .. } =
+                placed;
             // The review tells questions apart by their ids alone.
             if has_own_id {
                 name::check(&question.id).map_err(|problem| problem.at(place(line)))?;
@@ -88,6 +92,7 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Pro
         read.quizzes.push(Quiz { id: id.clone(), items });
     }
     prose.problems.extend(warnings);
+    prose.proved = proved;
     Ok(read)
 }
 
@@ -173,8 +178,6 @@ fn structure(question: &Question<String>) -> Question<()> {
     let mut bare = Question { formatted: Vec::new(), ..question.map(|_, _| ()) };
     if let Kind::Claim(claim) = &mut bare.kind {
         claim.colours = Colours::default();
-        claim.proof = Default::default();
-        claim.fix.iter_mut().for_each(|fix| fix.evidence = Default::default());
     }
     bare
 }

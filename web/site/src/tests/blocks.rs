@@ -50,7 +50,7 @@ fn a_block_is_a_quiz_with_its_embeds_and_its_review() {
 fn a_mistake_has_its_line_in_the_prose() {
     let quoted = format!("> {}", RENEWED.replace('\n', "\n> "));
     for (text, said) in [
-        (WRONG_KEY, "en.md:15: the option with `[x]` says yes"),
+        (WRONG_KEY, "en.md:15: the option that's marked as right says yes"),
         (&RENEWED.replace("renew-first", "mine"), "en.md:15: there is no belief `mine`"),
         (
             &RENEWED.replace("A's lock", "# Q {#Big}\nA's lock"),

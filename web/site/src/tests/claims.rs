@@ -14,7 +14,7 @@ const PROOF: &str = "proof = \"renewed.tl\"\nproperty = \"acknowledged-write-los
 const STOCK: &str = "CREATE TABLE stock (id int PRIMARY KEY, n int NOT NULL);\nINSERT INTO stock VALUES (7, 1);\n\
     -- no lock\n-- worker A\n-- worker B\nUPDATE stock SET n = n - 1 WHERE id = 7 AND n >= 1;\n\
     -- never\nSELECT n FROM stock WHERE n < 0;\n";
-const UNLOCK: &str = "lock L lease 10s\nstore S\nworker A, B:\n  acquire\n  write +1\n  release\n";
+const DELETE: &str = "lock L lease 10s\nworker A, B:\n  acquire\n  release unchecked\n";
 
 /// The manual's timeline, question, fix and belief.
 pub(super) fn manual() -> [String; 4] {
@@ -35,21 +35,15 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
     for (file, text) in [
         ("lesson.toml", format!("{HEAD}{question}")),
         ("en.md", "## Why not renew? {#why}\n\n{{quiz check}}\n".to_owned()),
-        ("lucky.tl", timeline.replace("pause 15s", "pause 1s")),
-        ("fenced.tl", timeline.replace("any", "token > seen")),
-        ("alone.tl", "lock L\nstore S\n0s A acquire\n1s A write \"a\"\n".to_owned()),
         ("typo.tl", "lock L\n0s A frobnicate\n".to_owned()),
         ("renewed.tl", timeline),
         ("stock.sql", STOCK.to_owned()),
         ("oversold.sql", STOCK.replace(" AND n >= 1", "")),
+        ("alone.sql", STOCK.replace("-- worker B\n", "")),
         ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
         ("counted.sql", STOCK.replace("UPDATE", "SELECT count(*) AS n FROM stock;\nUPDATE")),
         ("timeout.sql", STOCK.replace("-- never", "-- ends the job\n-- never")),
-        ("sum.tl", UNLOCK.replace("  write", "  read\n  write")),
-        ("idle.tl", "store S = 0\nworker A, B:\n  write -1 min 0\nalways S >= 0\n".to_owned()),
-        ("dead.tl", "store S = 0\nworker A, B:\n  read\n  if value > 5:\n    write +9\n  write +1\nalways S >= 0\n".to_owned()),
-        ("unlock.tl", UNLOCK.to_owned()),
-        ("delete.tl", UNLOCK.replace("release", "release unchecked")),
+        ("delete.tl", DELETE.to_owned()),
     ] {
         put(&folder.join("lessons/01-first").join(file), text);
     }
@@ -62,27 +56,17 @@ fn problems(name: &str, changes: &[(&str, &str)]) -> String {
 
 #[test]
 fn every_order_of_the_proof_decides_the_key() {
-    let lost = "property = 'acknowledged-write-lost'";
-    let foreign = "property = 'foreign-release'";
-    for (file, harm, is_true) in [
-        ("renewed.tl", lost, false),
-        ("lucky.tl", lost, false),
-        ("fenced.tl", lost, true),
-        ("fenced.tl", "property = 'non-holder-write-accepted'", false),
-        ("unlock.tl", foreign, true),
-        ("delete.tl", foreign, false),
-        ("stock.sql", "", true),
-        ("oversold.sql", "", false),
-    ] {
-        let proof = format!("proof = '{file}'\n{harm}");
+    for (file, is_true) in [("renewed.tl", false), ("stock.sql", true), ("oversold.sql", false)] {
+        let proof = format!("proof = '{file}'");
         for (verdict, agrees) in [("\"yes\"", true), ("\"no\"", false)] {
             let found = problems("key", &[(PROOF, &proof), ("\"no\"", verdict)]);
             if agrees == is_true {
                 assert_eq!(found, "", "{proof}");
             } else {
                 let error =
-                    "lesson.toml:32 (just-renewed/late): the answer that's marked as right says";
+                    "lesson.toml:32 (just-renewed/late): the option that's marked as right says";
                 assert!(found.contains(error), "{proof}: {found}");
+                assert_eq!(found.contains("\n    A"), file == "oversold.sql", "its order: {found}");
             }
         }
     }
@@ -91,16 +75,15 @@ fn every_order_of_the_proof_decides_the_key() {
 #[test]
 fn a_mistake_in_a_claim_is_named() {
     for (piece, by, error) in [
-        ("renewed.tl", "alone.tl", "neither finds the harm nor rules it out"),
-        (PROOF, "proof = 'counted.sql'", "neither finds the harm nor rules it out"),
+        (PROOF, "proof = 'counted.sql'", "neither finds harm nor rules it out"),
+        (PROOF, "proof = 'alone.sql'", "a single worker"),
+        (PROOF, "proof = 'timeout.sql'", "timeout.sql:7: The comment on line 7 had no effect"),
         ("renewed.tl", "typo.tl", "typo.tl:2"),
         ("renewed.tl", "stock.sql", "take out `property`"),
         ("acknowledged-write-lost", "lost", "(just-renewed/property): there is no `lost`"),
-        ("acknowledged-write-lost", "foreign-release", "has to be a program"),
-        ("acknowledged-write-lost", "oversold", "goes wrong in another way"),
+        ("property =", "faults = ['reply-lost']\nproperty =", "has to be a program"),
         (PROOF, "proof = 'blind.sql'", "result never changes"),
         ("kind = \"claim\"", "", "add `kind = \"claim\"`"),
-        ("property =", "# property =", "which harm does the colleague deny?"),
         ("says =", "# says =", "kind claim needs `says`"),
         ("\"yes\"", "\"maybe\"", "(just-renewed/fresh): does this choice agree"),
         ("right = true", "", "mark exactly one"),
@@ -156,20 +139,6 @@ fn an_own_belief_comes_first_and_can_list_its_options() {
     let options = data["quiz"]["items"][0]["kind"]["claim"]["options"].as_array().expect("options");
     for choice in options.iter().map(|option| &option["choice"]) {
         assert_eq!(choice["belief"] == "renew-first", choice["id"] == "fresh");
-    }
-}
-
-#[test]
-fn a_proofs_own_warnings_are_passed_on_with_their_line() {
-    let sum = "proof = 'sum.tl'\nproperty = 'acknowledged-write-lost'";
-    for (proof, warning) in [
-        (sum, "sum.tl:6: warning: `write +1` doesn't use the value that was read"),
-        ("proof = 'idle.tl'", "idle.tl:1: warning: no write is ever accepted"),
-        ("proof = 'dead.tl'", "dead.tl:5: warning: no order reaches this line"),
-        ("proof = 'timeout.sql'", "timeout.sql:7: warning: The comment on line 7 had no effect"),
-    ] {
-        let found = problems("warned", &[(PROOF, proof), ("\"no\"", "\"yes\"")]);
-        assert!(found.contains(warning) && found.lines().count() == 1, "{found}");
     }
 }
 

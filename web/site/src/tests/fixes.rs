@@ -38,29 +38,11 @@ fn proofs(timeline: &str) -> Vec<(&'static str, String)> {
     vec![
         ("renewed.tl", timeline.to_owned()),
         ("lucky.tl", timeline.replace("pause 15s", "pause 1s drag")),
-        ("raised.tl", fenced.replace("14s  B", "13s  B raise\n14s  B")),
-        ("silent.tl", fenced.replace("14s  B write \"price 95\"", "14s  B write \"price 90\"")),
         ("fenced.tl", fenced),
         ("leader.tl", LEADER.to_owned()),
-        ("leader-once.tl", LEADER.replace("any", "token > seen")),
         ("leader-numbered.tl", LEADER.replace("any", "token + operation > seen")),
         ("mail.tl", MAIL.replace("  if rejected: stop\n", "")),
         ("mail-once.tl", format!("{MAIL}{goal}")),
-        (
-            "mail-never.tl",
-            format!("{}{goal}", MAIL.replace("if rejected: stop\n  write +1 to S", "read S")),
-        ),
-        (
-            "mail-alone.tl",
-            format!("{}{goal}", MAIL.replace("A, B", "A").replace("  if rejected: stop\n", "")),
-        ),
-        (
-            "mail-ahead.tl",
-            format!(
-                "{}{goal}",
-                MAIL.replace("S = 0", "S = -1").replace("  if rejected: stop\n", "")
-            ),
-        ),
         ("bills.tl", BILLS.to_owned()),
         ("bills-once.tl", BILLS.replace("any", "key once")),
         ("orders.sql", ORDERS.to_owned()),
@@ -69,6 +51,7 @@ fn proofs(timeline: &str) -> Vec<(&'static str, String)> {
         ("price.sql", PRICE.to_owned()),
         ("raised-equal.sql", with_script(&format!("{raise}\n{}", FENCED.replace('<', "=")))),
         ("fenced.sql", with_script(FENCED)),
+        ("alone.sql", with_script(FENCED).replace("-- worker B: price = 95\n", "")),
         ("raised.sql", with_script(&format!("{raise}\n{FENCED} -- 0 rows is fine"))),
         ("twice.sql", with_script(&format!("{FENCED}\n{FENCED}"))),
         ("other.sql", with_script(FENCED).replace("SELECT id, price", "SELECT price")),
@@ -120,24 +103,19 @@ fn a_timeline_a_program_or_a_script_proves_a_fix() {
 
 #[test]
 fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
-    let breaks = "lesson.toml:46 (just-renewed/fix/proof): with the fix, an order still breaks";
-    let needless = "lesson.toml:47 (just-renewed/fix/without): fenced";
-    let stops = "lesson.toml:46 (just-renewed/fix/proof): this fix also stops work that should be done: even when the workers take turns,";
+    let breaks =
+        "lesson.toml:46 (just-renewed/fix/proof): with this fix, an order still goes wrong";
+    let needless = "lesson.toml:47 (just-renewed/fix/without): this holds without the fix";
+    let stops = "Even when they take turns,";
     for (with, without, error) in [
         ("renewed.tl", "renewed.tl", breaks.to_owned()),
-        ("lucky.tl", "renewed.tl", breaks.to_owned()),
         ("price.sql", "price.sql", breaks.to_owned()),
-        ("fenced.tl", "fenced.tl", format!("{needless}.tl keeps the promise without the fix")),
-        ("fenced.sql", "fenced.sql", format!("{needless}.sql keeps the promise without the fix")),
-        ("leader-once.tl", "leader.tl", format!("{stops} a write of A is rejected")),
-        ("raised.tl", "renewed.tl", format!("{stops} a write of B is rejected")),
-        ("silent.tl", "renewed.tl", format!("{stops} B changes nothing")),
-        ("mail-never.tl", "mail.tl", format!("{stops} `S` ends as “0” instead of “1”")),
+        ("fenced.tl", "fenced.tl", needless.to_owned()),
+        ("fenced.sql", "fenced.sql", needless.to_owned()),
         ("by-item.sql", "orders.sql", format!("{stops} a write of C is rejected")),
         ("twice.sql", "price.sql", format!("{stops} a write of A is rejected")),
-        ("mail-alone.tl", "mail.tl", "only in the fix, but worker B is missing".to_owned()),
-        ("mail-ahead.tl", "mail.tl", "only in the fix, but `S` starts as “-1”".to_owned()),
         ("raised.sql", "price.sql", format!("{stops} `price` ends as “100” instead of “95”")),
+        ("alone.sql", "price.sql", "Worker B is missing".to_owned()),
     ] {
         let found = problems("wrong-fix", &[(PROOF, &proved_by(with, without))]);
         assert!(found.contains(&error), "{with}: {found}");

@@ -6,7 +6,6 @@ use crate::{
     content::{book::Book, lesson::Lesson, questions},
 };
 use fencelab::{ids::Cast, timeline::parse, wording::Lang};
-use fencelab_lesson::question::{FixEvidence, Kind, Proof};
 use std::{fs, path::Path};
 
 const LESSON: &str = r#"
@@ -146,12 +145,8 @@ fn a_page_reads_each_question_as_the_build_has_it() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(folder);
         let book = Book::read(&folder, Author::of(&folder)).expect("the lessons");
         for item in book.lessons.iter().flat_map(Lesson::items_and_guesses) {
-            let mut built = item.in_lang(Lang::En);
+            let built = item.in_lang(Lang::En);
             let read = serde_json::from_value(serde_json::json!(built)).expect("a question");
-            if let Kind::Claim(claim) = &mut built.kind {
-                claim.proof = Proof::default();
-                claim.fix.iter_mut().for_each(|fix| fix.evidence = FixEvidence::default());
-            }
             assert_eq!(built, read);
         }
     }

@@ -2,7 +2,8 @@
 
 use super::{
     choice::ChoiceFile,
-    fix::{FixFile, read_proof},
+    fix::FixFile,
+    proofs::{ClaimFiles, read_proof},
 };
 use crate::{
     content::{folder::Folder, highlight, memo::Memo, pseudocode::is_part_of, spot},
@@ -13,10 +14,10 @@ use fencelab_lesson::{
     Words, bilingual,
     question::{
         Change, ChangeKind, Choose, ChooseKind, Claim, Controls, Dragged, Kind, Offer, Order,
-        Proof, Question, Step, plan,
+        Question, Step, plan,
     },
 };
-use fencelab_quiz::proof::{Trial, picture_of_claim};
+use fencelab_quiz::proof::{ClaimProofs, Proof};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -101,14 +102,22 @@ fn needed<T>(name: &'static str, value: Option<&T>, is_needed: bool) -> Field {
 }
 
 impl QuestionFile {
-    /// The question without its names and facts.
-    pub fn read(mut self, folder: &Folder<'_>) -> Result<Question, Problem> {
+    /// The question without its names and facts. `claims` gets the proofs of a claim.
+    pub fn read(
+        mut self,
+        folder: &Folder<'_>,
+        claims: &mut BTreeMap<String, ClaimFiles>,
+    ) -> Result<Question, Problem> {
         let kind = self.checked_kind().map_err(|message| self.problem(folder, message))?;
         let timeline = self.timeline.as_ref().map(|name| folder.timeline(name)).transpose()?;
         let text = timeline.clone().unwrap_or_default();
         let kind = match kind {
             FileKind::Choose(kind) => Kind::Choose(self.choose(folder, kind, timeline)?),
-            FileKind::Claim => Kind::Claim(self.claim(folder)?),
+            FileKind::Claim => {
+                let (claim, files) = self.claim(folder)?;
+                claims.insert(self.id.clone(), files);
+                Kind::Claim(claim)
+            }
             FileKind::Change(kind) => Kind::Change(self.change(folder, kind, &text)?),
             FileKind::Order => Kind::Order(self.order(&text)),
         };
@@ -228,12 +237,13 @@ impl QuestionFile {
         })
     }
 
-    fn claim(&mut self, folder: &Folder<'_>) -> Result<Claim, Problem> {
+    fn claim(&mut self, folder: &Folder<'_>) -> Result<(Claim, ClaimFiles), Problem> {
+        let file = self.proof.take().unwrap_or_default();
         let proof = Proof {
             property: self.property.take(),
             short_pauses: self.short_pauses.unwrap_or_default(),
             faults: self.faults.take().unwrap_or_default(),
-            ..read_proof(folder, self.proof.take().unwrap_or_default())?
+            ..read_proof(folder, &file)?
         };
 
         let code = self.code.take().unwrap_or_default();
@@ -246,23 +256,21 @@ impl QuestionFile {
             colours: highlight::of_listings(listings.map(|listing| (listing, language.as_str()))),
             code,
             is_pseudocode: !(proof.is_sql && has_run),
-            picture: if self.figure.is_none() {
-                picture_of(&proof).as_deref().map(Words::alike)
-            } else {
-                None
-            },
+            picture: None,
             figure: self.figure.take(),
             fix: None,
-            proof,
             options: choices
                 .map(|file| file.of_claim(folder, &self.id))
                 .collect::<Result<_, _>>()?,
         };
 
+        let proofs = ClaimProofs { is_true: claim.is_true(), proof, fix: None };
+        let mut files = ClaimFiles { proofs, proof_file: folder.path(&file), fix: None };
         if let Some(fix) = self.fix.take() {
-            fix.add_to(&mut claim, &language, folder)?;
+            fix.add_to(&mut claim, &mut files, &language, folder)?;
         }
-        Ok(claim)
+        add_pictures(&mut claim, &files);
+        Ok((claim, files))
     }
 
     fn change(
@@ -300,11 +308,17 @@ impl QuestionFile {
     }
 }
 
-/// `None` also for a proof with a mistake, which the check reports.
-fn picture_of(proof: &Proof) -> Option<String> {
-    static FOUND: Memo<Option<String>> = Memo::new();
-    if proof.is_sql {
-        return None;
+/// Where a claim or its fix names no figure, its proof supplies one. The check reports a proof that is refused.
+fn add_pictures(claim: &mut Claim, files: &ClaimFiles) {
+    let fix = claim.fix.as_deref_mut().filter(|fix| fix.figure.is_none());
+    if claim.figure.is_some() && fix.is_none() {
+        return;
     }
-    FOUND.get(proof, || picture_of_claim(proof, &Trial::of_file(proof).run().ok()?))
+    let Ok(proved) = files.prove() else { return };
+    if claim.figure.is_none() {
+        claim.picture = proved.picture.as_deref().map(Words::alike);
+    }
+    if let Some(fix) = fix {
+        fix.picture = proved.picture_of_fix.as_deref().map(Words::alike);
+    }
 }

@@ -1,18 +1,18 @@
 //! `[quiz.items.fix]`: the fix of a wrong claim, as its author writes it.
 
+use super::proofs::{ClaimFiles, FixFiles, read_proof};
 use crate::{
     content::{folder::Folder, highlight, pseudocode},
     problem::Problem,
 };
-use fencelab::{program::Document, wording::Lang};
+use fencelab::wording::Lang;
 use fencelab_lesson::{
     Words,
     level::whole_diff,
-    question::{Claim, Fix, FixEvidence, Proof},
+    question::{Claim, Fix},
 };
-use fencelab_quiz::proof::picture_of_fix;
+use fencelab_quiz::proof::{FixProofs, Proof};
 use serde::Deserialize;
-use std::path::Path;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, expecting = "a table with `code`, `promise` and `proof`")]
@@ -31,26 +31,30 @@ pub struct FixFile {
     figure: Option<String>,
 }
 
-/// A proof's file, without any assumptions.
-pub fn read_proof(folder: &Folder<'_>, file: String) -> Result<Proof, Problem> {
-    Ok(Proof {
-        text: folder.text(&file)?,
-        is_sql: Path::new(&file).extension().is_some_and(|end| end.eq_ignore_ascii_case("sql")),
-        file,
-        ..Proof::default()
-    })
-}
-
 impl FixFile {
     /// Gives a claim its fix. `language` is that of the claim's listing.
     pub fn add_to(
         self,
         claim: &mut Claim,
+        files: &mut ClaimFiles,
         language: &str,
         folder: &Folder<'_>,
     ) -> Result<(), Problem> {
-        let evidence = self.evidence(&claim.proof, language, folder)?;
+        let proofs = self.proofs(&files.proofs.proof, folder)?;
+        let is_sql = proofs.with.is_sql;
         let listings = Lang::ALL.map(|lang| self.code.in_lang(lang));
+        files.proofs.fix = Some(proofs);
+        files.fix = Some(FixFiles {
+            with: folder.path(&self.proof),
+            without: self
+                .without
+                .as_ref()
+                .map_or(files.proof_file.clone(), |file| folder.path(file)),
+            statements: listings
+                .iter()
+                .map(|listing| pseudocode::statements_in(listing, language))
+                .collect(),
+        });
 
         // SQL within other code has the colours of SQL.
         let sql = listings.map(|listing| pseudocode::sql_lines(listing, language));
@@ -63,56 +67,31 @@ impl FixFile {
             }
         }
 
-        let needs_picture = self.figure.is_none() && !evidence.with.is_sql;
-        let accident = claim.picture.as_ref().map(|picture| picture.in_lang(Lang::En));
-        let picture = needs_picture.then(|| Words::alike(&picture_of_fix(&evidence, accident)));
         let patch = |lang| whole_diff(claim.code.in_lang(lang), self.code.in_lang(lang));
         claim.fix = Some(Box::new(Fix {
             patch: Words::of(patch),
             // The check makes sure that an SQL proof runs each statement.
-            is_pseudocode: !(evidence.with.is_sql && language == "sql"),
+            is_pseudocode: !(is_sql && language == "sql"),
             promise: self.promise,
             limit: self.limit,
             link: self.link,
             figure: self.figure,
-            picture,
-            evidence,
+            picture: None,
         }));
         Ok(())
     }
 
-    /// A fix may add to the trouble that its claim is about, but can't assume any of it away.
-    fn evidence(
-        &self,
-        of_claim: &Proof,
-        language: &str,
-        folder: &Folder<'_>,
-    ) -> Result<FixEvidence, Problem> {
-        let with = read_proof(folder, self.proof.clone())?;
-        let without = read_proof(folder, self.without.as_ref().unwrap_or(&of_claim.file).clone())?;
-
-        let has_goals =
-            !with.is_sql && !Document::parse(&with.text).parsed.timeline.goals.is_empty();
-        let inherited = of_claim.property.clone().filter(|_| !has_goals);
-        let property = self.property.clone().or(inherited);
-        let mut faults = [&of_claim.faults[..], &self.faults].concat();
-        faults.sort();
-        faults.dedup();
-        let with_terms = |proof: Proof| Proof {
-            property: property.clone().filter(|_| !proof.is_sql),
-            short_pauses: of_claim.short_pauses && self.short_pauses != Some(false),
-            faults: faults.clone(),
-            ..proof
+    fn proofs(&self, of_claim: &Proof, folder: &Folder<'_>) -> Result<FixProofs, Problem> {
+        let with = Proof {
+            property: self.property.clone(),
+            short_pauses: self.short_pauses.unwrap_or(of_claim.short_pauses),
+            faults: self.faults.clone(),
+            ..read_proof(folder, &self.proof)?
         };
-
-        let listings = Lang::ALL.map(|lang| self.code.in_lang(lang));
-        let statements =
-            listings.iter().map(|listing| pseudocode::statements_in(listing, language));
-        Ok(FixEvidence {
-            with: with_terms(with),
-            without: with_terms(without),
-            statements: statements.collect(),
-            property,
-        })
+        let without = match &self.without {
+            Some(file) => read_proof(folder, file)?,
+            None => of_claim.clone(),
+        };
+        Ok(FixProofs { with, without, has_limit: self.limit != Words::default() })
     }
 }

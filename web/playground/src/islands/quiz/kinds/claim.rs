@@ -19,7 +19,7 @@ pub(super) fn view(props: &QuestionProps, claim: &Claim<String>) -> Html {
 pub(super) fn code(props: &QuestionProps, claim: &Claim<String>) -> Html {
     // Without `..`, so that a new field has to find its place in this file.
     #[rustfmt::skip]
-    let Claim { code, colours, is_pseudocode, says: _, figure: _, picture: _, fix: _, proof: _, options: _ } = claim;
+    let Claim { code, colours, is_pseudocode, says: _, figure: _, picture: _, fix: _, options: _ } = claim;
     html! { if !code.is_empty() { { framed(props, *is_pseudocode, listing::whole(code, colours)) } } }
 }
 

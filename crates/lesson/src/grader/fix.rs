@@ -1,0 +1,95 @@
+//! Judges a claim's fix as an answer to the text without it: the workers, their work and their trouble have to stay.
+
+use super::{
+    assignment::keeps_scene,
+    lease::Leases,
+    outcome::Outcome,
+    program::{added_write, missing_work, result_stores, same_results},
+    step::Step,
+    trouble::{Troubles, dropped_trouble},
+};
+use crate::text::Words;
+use fencelab::{
+    explore::{game::Stake, program_of},
+    program::Document,
+    say,
+    wording::Lang,
+};
+
+/// What a fix is measured against.
+pub struct FixRules<'a> {
+    /// The text without the fix. It has the fix's goals.
+    pub without: &'a Document,
+    /// No pause outlasts a lease, so a program's `wait` is trouble that the search doesn't add.
+    pub short_pauses: bool,
+    /// The harm is defined by the order of grants, so it would go unseen without the lock.
+    pub needs_lock: bool,
+    /// The fix tells its readers what it doesn't cover, such as a lock that a crash leaves held.
+    pub has_limit: bool,
+}
+
+impl FixRules<'_> {
+    /// # Errors
+    /// How the text with the fix tells another story.
+    pub fn check(&self, with: &Document) -> Result<(), Words> {
+        let Err(en) = self.check_in(with, Lang::En) else { return Ok(()) };
+        let zh = self.check_in(with, Lang::Zh).err().unwrap_or_default();
+        Err(Words { zh, en })
+    }
+
+    fn check_in(&self, with: &Document, lang: Lang) -> Result<(), String> {
+        let programs = [self.without, with]
+            .map(|text| text.program.clone().or_else(|| program_of(&text.parsed)));
+        let [Some(given), Some(own)] = programs else {
+            return Err(say!(lang,
+                zh: "没法让这些客户端轮流执行：请改写成程序（worker A, B:）。",
+                en: "These clients can't be run in turns: write them as a program (`worker A, B:`)."));
+        };
+        let mut names = given.workers.iter().map(|worker| &worker.name);
+        if let Some(name) =
+            names.find(|name| own.workers.iter().all(|worker| worker.name != **name))
+        {
+            return Err(say!(lang, zh: "少了worker {name}。", en: "Worker {name} is missing."));
+        }
+
+        let stores = result_stores(&given);
+        keeps_scene(&self.without.parsed.timeline, &with.parsed.timeline, &stores, lang)?;
+        let before = Troubles::of(self.without, &stores);
+        let after = Troubles::of(with, &stores);
+        self.check_work(&before.steps, &after.steps, lang)?;
+        if let Some(why) = dropped_trouble(&before, &after, self.short_pauses, lang) {
+            return Err(why);
+        }
+        self.check_expiry(with, lang)?;
+
+        let stake = (!self.needs_lock).then_some(Stake::Goals);
+        same_results(&given, &own, &stores, stake, lang).map_err(|outcome| match outcome {
+            Outcome::Pass(why) | Outcome::Fail(why) | Outcome::Stopped(why) => why,
+        })
+    }
+
+    fn check_work(&self, before: &[Step], after: &[Step], lang: Lang) -> Result<(), String> {
+        if let Some(Step { text, .. }) = missing_work(before, after, Step::is_done_by) {
+            return Err(say!(lang,
+                zh: "“{text}”被删掉或改动了：请保留它的值、存储、行和`from read`。",
+                en: "`{text}` was removed or changed: keep it, with its value, its store, its row and any `from read`."));
+        }
+        match added_write(before, after, &self.without.parsed, Step::is_done_by) {
+            Some(Step { text, .. }) => Err(say!(lang,
+                zh: "“{text}”是多出来的写入：改法自己要记的东西，请写到另一个存储里。",
+                en: "`{text}` is a new write. Put what the fix has to remember into a store of its own.")),
+            None => Ok(()),
+        }
+    }
+
+    fn check_expiry(&self, with: &Document, lang: Lang) -> Result<(), String> {
+        let leases = Leases::of(&self.without.parsed.timeline).filter(|_| !self.has_limit);
+        let Some(leases) = leases else { return Ok(()) };
+        leases.check_expiry(&with.timeline(), lang).map_err(|objection| {
+            let why = objection.message(lang);
+            say!(lang,
+                zh: "{why}如果这正是你的改法，请在它的局限（limit）里写明崩溃的后果。",
+                en: "{why} If you do mean such a lock, say in the fix's limit what a crash blocks.")
+        })
+    }
+}

@@ -1,0 +1,161 @@
+//! Builds the question of a draft, and has its claim proved.
+
+use crate::{
+    draft::{Draft, DraftClaim, DraftFix, DraftOption, DraftProof, Texts, plain},
+    mistake::Mistake,
+    proof::{ClaimProofs, FixProofs, Part, Proof, ProvedClaim, Prover, Refusal, Spot},
+};
+use fencelab_lesson::{
+    Colours, Passage, Words,
+    question::{
+        Choice, Choose, ChooseKind, ChooseOption, Claim, ClaimOption, Fix, Key, Kind, Question,
+    },
+};
+
+/// A question, and where its block has it.
+#[derive(Clone, Debug)]
+pub struct PlacedQuestion {
+    /// In the block's one language.
+    pub question: Question<String>,
+    /// Whether its author has chosen its id.
+    pub has_own_id: bool,
+    /// Its first line, from 1.
+    pub line: usize,
+    /// The line of each option, in their order.
+    pub option_lines: Vec<usize>,
+    /// The language of a claim's listing.
+    pub language: String,
+    /// What was proved about a claim's key, and then about its fix, each with the line of its proof.
+    pub proved: Vec<(usize, Words)>,
+}
+
+/// `number` counts the block's questions from 1.
+pub fn question(
+    draft: Draft,
+    number: usize,
+    prover: &mut Prover<'_>,
+) -> Result<PlacedQuestion, Mistake> {
+    let Draft { line, id, stem, options, explanation, claim } = draft;
+    let has_own_id = id.is_some();
+    let id = id.unwrap_or_else(|| format!("q{number}"));
+    let option_lines = options.iter().map(|option| option.line).collect();
+    let language = claim.as_ref().map(|claim| claim.language.clone()).unwrap_or_default();
+
+    let mut texts = Texts::default();
+    let mut sentences = Vec::new();
+    let kind = match claim {
+        Some(draft) => {
+            let key_line =
+                options.iter().find(|option| option.is_right).map_or(line, |option| option.line);
+            let options = claim_options(options, &mut texts)?;
+            let is_true = options.iter().any(|option| option.is_right && option.agrees);
+            let proved = prover
+                .prove(&proofs(&draft, is_true))
+                .map_err(|refusal| placed(refusal, &draft, key_line))?;
+            let lines =
+                [draft.proof.line].into_iter().chain(draft.fix.as_ref().map(|fix| fix.proof.line));
+            sentences.extend(lines.zip(proved.sentences.clone()));
+            Kind::Claim(claim_of(draft, options, proved, &mut texts))
+        }
+        None => Kind::Choose(plain_choice(options, &mut texts)),
+    };
+    let question = Question {
+        stem: texts.add(stem),
+        explain: texts.add(explanation),
+        formatted: texts.0,
+        ..Question::new(&id, kind)
+    };
+    Ok(PlacedQuestion { question, has_own_id, line, option_lines, language, proved: sentences })
+}
+
+fn choice(
+    DraftOption { id, belief, spans, more, feedback, .. }: DraftOption,
+    texts: &mut Texts,
+) -> Choice<String> {
+    let passages = [Passage::Paragraph { spans }].into_iter().chain(more).collect();
+    Choice { id, text: texts.add(passages), feedback: texts.add(feedback), belief, figure: None }
+}
+
+fn plain_choice(options: Vec<DraftOption>, texts: &mut Texts) -> Choose<String> {
+    let options = options.into_iter().map(|option| {
+        let key = Key::Marked(option.is_right);
+        ChooseOption::new(choice(option, texts), key)
+    });
+    Choose { kind: ChooseKind::Marked, options: options.collect(), ..Choose::default() }
+}
+
+fn claim_options(
+    drafts: Vec<DraftOption>,
+    texts: &mut Texts,
+) -> Result<Vec<ClaimOption<String>>, Mistake> {
+    let mut options = Vec::new();
+    for mut draft in drafts {
+        let agrees = draft.take_verdict()?;
+        options.push(ClaimOption {
+            agrees,
+            is_right: draft.is_right,
+            choice: choice(draft, texts),
+        });
+    }
+    Ok(options)
+}
+
+fn proofs(draft: &DraftClaim, is_true: bool) -> ClaimProofs {
+    let proof = |DraftProof { text, property, short_pauses, .. }: &DraftProof| Proof {
+        text: text.clone(),
+        property: property.clone(),
+        short_pauses: *short_pauses || draft.proof.short_pauses,
+        ..Proof::default()
+    };
+    let fix = draft.fix.as_ref().map(|fix| FixProofs {
+        with: proof(&fix.proof),
+        without: proof(&draft.proof),
+        has_limit: !fix.limit.is_empty(),
+    });
+    ClaimProofs { is_true, proof: proof(&draft.proof), fix }
+}
+
+fn placed(Refusal { part, flaw }: Refusal, draft: &DraftClaim, key_line: usize) -> Mistake {
+    let proof = match (part, &draft.fix) {
+        (Part::Fix | Part::WithoutFix, Some(fix)) => &fix.proof,
+        _ => &draft.proof,
+    };
+    let line = match (part, flaw.spot) {
+        (Part::Key, _) => key_line,
+        // The goals that a fix inherits follow its own lines.
+        (_, Spot::Line(line)) if line as usize <= proof.text.lines().count() => {
+            proof.line + line as usize
+        }
+        _ => proof.line,
+    };
+    Mistake { line, message: flaw.message, kind: flaw.kind }
+}
+
+fn claim_of(
+    DraftClaim { code, language, says, fix, .. }: DraftClaim,
+    options: Vec<ClaimOption<String>>,
+    proved: ProvedClaim,
+    texts: &mut Texts,
+) -> Claim<String> {
+    let patched = fix.iter().flat_map(|fix| fix.patch.lines()).map(|line| &line[1..]);
+    let colours = Colours::of_comments(code.lines().chain(patched), &language);
+    let says = texts.add(vec![Passage::Paragraph { spans: says }]);
+    let fix = fix.map(|DraftFix { patch, promise, limit, .. }| Fix {
+        patch,
+        is_pseudocode: true,
+        promise: plain(&promise),
+        limit: texts.add(limit),
+        picture: proved.picture_of_fix,
+        ..Fix::default()
+    });
+    Claim {
+        says,
+        code,
+        colours,
+        is_pseudocode: true,
+        figure: None,
+        picture: proved.picture,
+        fix: fix.map(Box::new),
+        options,
+    }
+}
