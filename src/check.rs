@@ -30,12 +30,34 @@ pub struct Check {
 }
 
 impl Check {
+    /// Runs a timeline without errors. A module that calls only this and [`Self::timeline_sentence`] is spared the explorer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_timeline(timeline: Parsed) -> Self {
+        let run = run(&timeline.timeline);
+        let answer = if !run.all_passed() {
+            Answer::Broken
+        } else if hiding_slip(&timeline, &run).is_some() {
+            Answer::NothingToBreak
+        } else {
+            Answer::Safe
+        };
+        Self { passed: answer == Answer::Safe, answer, report: None, run, timeline }
+    }
+
     /// Why it passes or doesn't, as `fencelab check` prints it.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        if let Some(report) = &self.report {
-            return wording::report::answer(report, lang);
+        match &self.report {
+            Some(report) => wording::report::answer(report, lang),
+            None => self.timeline_sentence(lang),
         }
+    }
+
+    /// Why the one run passes or doesn't.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timeline_sentence(&self, lang: Lang) -> String {
         if self.run.cut {
             return wording::cut(&self.run, lang);
         }
@@ -132,22 +154,13 @@ impl Explorer {
         if !document.is_readable() {
             return Err(Unreadable { errors: document.errors().cloned().collect() });
         }
-        let timeline = document.timeline().into_owned();
-        let run = run(&timeline.timeline);
-        let report = if document.is_program {
-            self.report(&document.parsed, &mut |_| ControlFlow::Continue(()))
-        } else {
-            None
-        };
-
-        let answer = match &report {
-            Some(report) => report.answer,
-            None if document.is_program => Answer::Stopped,
-            None if !run.all_passed() => Answer::Broken,
-            None if hiding_slip(&timeline, &run).is_some() => Answer::NothingToBreak,
-            None => Answer::Safe,
-        };
-        Ok(Check { passed: answer == Answer::Safe, answer, report, run, timeline })
+        let mut check = Check::of_timeline(document.timeline().into_owned());
+        if document.is_program {
+            check.report = self.report(&document.parsed, &mut |_| ControlFlow::Continue(()));
+            check.answer = check.report.as_ref().map_or(Answer::Stopped, |report| report.answer);
+            check.passed = check.answer == Answer::Safe;
+        }
+        Ok(check)
     }
 }
 

@@ -37,6 +37,13 @@ impl Document {
         if is_program(text) {
             return parse(text).into();
         }
+        Self::of_timeline(text)
+    }
+
+    /// Parses a text as a timeline. A module that calls only this is spared the parser of programs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_timeline(text: &str) -> Self {
         let parsed = timeline::parse(text);
         let mut diagnostics: Vec<_> = parsed.diagnostics.clone();
         if parsed.is_readable() {

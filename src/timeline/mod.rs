@@ -30,7 +30,10 @@ pub use words::{Edit, Span};
 pub use {
     ast::figure::{Drag, Figure, Note},
     editor::{Completion, WORDS_MAX, complete, format, set_time},
-    grammar::{Habit, Mistake, NameKind, Problem, QUOTE_CHARS_MAX, Quote, parse_as_typed},
+    grammar::{
+        Habit, Mistake, NameKind, Problem, QUOTE_CHARS_MAX, Quote, has_timeline_line,
+        parse_as_typed,
+    },
     words::{
         Piece, PieceKind, is_newline, parse_time, spell_name, spell_time, with_plain_line_ends,
     },

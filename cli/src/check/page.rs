@@ -7,14 +7,13 @@ use fencelab::{
     printable::visible,
     program::Document,
     say,
-    timeline::{Diagnostic, Severity},
     wording::Lang,
 };
 use fencelab_diagram::controls::element_setup;
 use fencelab_lesson::question::Kind;
 use fencelab_quiz::{
     Mistake, MistakeKind, QuizBlock,
-    page::{CodeBlock, QUIZ, TIMELINE, Word, code_blocks, stray_fences},
+    page::{Block, BlockKind, CodeBlock, QUIZ, TIMELINE, code_blocks, stray_fences},
 };
 use std::path::Path;
 
@@ -22,7 +21,7 @@ use std::path::Path;
 pub fn is_page(file: &Path, text: &str) -> bool {
     let ending = file.extension().unwrap_or_default().to_ascii_lowercase();
     let is_markdown = ["md", "markdown", "mdx"].iter().any(|own| ending == *own);
-    let is_ours = |block: &CodeBlock| [QUIZ, TIMELINE].contains(&block.fence.language.as_str());
+    let is_ours = |code: &CodeBlock| BlockKind::of(&code.fence, &code.text).is_some();
     let is_something_else = || sql::is_sql(file, text) || Document::parse(text).is_readable();
     is_markdown && (code_blocks(text).iter().any(is_ours) || !is_something_else())
 }
@@ -30,41 +29,28 @@ pub fn is_page(file: &Path, text: &str) -> bool {
 /// Adds at least one line for each of the page's blocks to the answer. Returns whether there is such a block.
 pub fn check(file: &Path, text: &str, answer: &mut Answer, lang: Lang) -> bool {
     let mut page = Page { name: files::name(file), answer, lang };
-    let mut has_blocks = false;
-    for line in stray_fences(text) {
-        let message = say!(lang,
-            zh: "Markdown不把这里当成代码块：请用半角的~~~{QUIZ}开头，并在它上面空一行",
-            en: "Markdown doesn't read this as a code block: begin it with a plain ~~~{QUIZ}, below an empty line");
-        page.say(line, UNREADABLE, &message);
+    let stray = stray_fences(text);
+    page.refuse(0, &stray);
+
+    let mut has_blocks = !stray.is_empty();
+    let mut ids = Vec::new();
+    for code in code_blocks(text) {
+        let Some(block) = Block::read(&code, &ids) else { continue };
         has_blocks = true;
-    }
-    for block in code_blocks(text) {
-        let language = &block.fence.language;
-        match language.as_str() {
-            QUIZ if !block.is_closed => {
-                let message = say!(lang,
-                    zh: "这个测验没有结束：请在末尾再写一行和开头一样的~~~",
-                    en: "this quiz never ends: close it with the same ~~~ that it begins with");
-                page.say(block.line, UNREADABLE, &message);
-            }
-            QUIZ => page.quiz(&block),
-            TIMELINE => page.timeline(&block),
-            _ if block.fence.misspells_quiz() => {
-                let message = say!(lang,
-                    zh: "不认识`{language}`，是不是`{QUIZ}`？",
-                    en: "there is no language `{language}`. Do you mean `{QUIZ}`?");
-                page.say(block.line, UNREADABLE, &message);
-            }
-            _ => continue,
+        ids.extend(block.attribute("id"));
+        page.warn(code.line, &block.warnings);
+        match block.kind {
+            _ if !block.mistakes.is_empty() => page.refuse(code.line, &block.mistakes),
+            BlockKind::Quiz => page.quiz(&code),
+            BlockKind::Figure => page.figure(&code, &block),
         }
-        has_blocks = true;
     }
 
     if !has_blocks {
         let name = page.name;
         answer.out += &say!(lang,
-            zh: "{name}: 里面没有`{QUIZ}`或`{TIMELINE}`代码块\n",
-            en: "{name}: there is no `{QUIZ}` or `{TIMELINE}` block in it\n");
+            zh: "{name}: 里面没有Fencelab的`{QUIZ}`或`{TIMELINE}`代码块\n",
+            en: "{name}: there is no `{QUIZ}` or `{TIMELINE}` block of ours in it\n");
     }
     has_blocks
 }
@@ -81,71 +67,42 @@ impl Page<'_> {
         self.answer.out += &visible(&format!("{}:{line}: {message}\n", self.name));
     }
 
-    fn warn(&mut self, line: usize, message: &str) {
-        let place = format!("{}:{line}", self.name);
-        self.answer.err += &visible(
-            &say!(self.lang, zh: "{place}: 警告：{message}\n", en: "{place}: warning: {message}\n"),
-        );
+    fn refuse(&mut self, fence_line: usize, mistakes: &[Mistake]) {
+        for Mistake { line, message, kind } in mistakes {
+            self.say(fence_line + line, status(*kind), message.in_lang(self.lang));
+        }
     }
 
-    fn quiz(&mut self, block: &CodeBlock) {
-        for word in block.fence.words.iter().filter(|word| is_misspelt(word)) {
-            let typed = format!("{}={}", word.name, word.value.as_deref().unwrap_or_default());
-            self.warn(block.line, &say!(self.lang, zh: "不认识`{typed}`，它不起作用", en: "`{typed}` is unknown, and is ignored"));
+    fn warn(&mut self, fence_line: usize, warnings: &[Mistake]) {
+        for warning in warnings {
+            let place = format!("{}:{}", self.name, fence_line + warning.line);
+            let message = warning.message.in_lang(self.lang);
+            self.answer.err += &visible(
+                &say!(self.lang, zh: "{place}: 警告：{message}\n", en: "{place}: warning: {message}\n"),
+            );
         }
-        match fencelab_quiz::read(&block.text) {
+    }
+
+    fn quiz(&mut self, code: &CodeBlock) {
+        match fencelab_quiz::read(&code.text) {
             Ok(quiz) => {
-                for warning in &quiz.warnings {
-                    self.warn(block.line + warning.line, warning.message.in_lang(self.lang));
-                }
-                self.say(block.line, 0, &summary(&quiz, self.lang));
+                self.warn(code.line, &quiz.warnings);
+                self.say(code.line, 0, &summary(&quiz, self.lang));
             }
-            Err(mistakes) => {
-                for Mistake { line, message, kind } in mistakes {
-                    self.say(block.line + line, status(kind), message.in_lang(self.lang));
-                }
-            }
+            Err(mistakes) => self.refuse(code.line, &mistakes),
         }
     }
 
-    fn timeline(&mut self, block: &CodeBlock) {
-        let lang = self.lang;
-        // With the page's lines above it left empty, messages count lines as the page does.
-        let document = Document::parse(&("\n".repeat(block.line) + &block.text));
-        let told = |found: &Diagnostic| format!("{}: {}", found.message(lang), found.help(lang));
-        for found in &document.diagnostics {
-            match found.severity {
-                Severity::Error => self.say(found.line as usize + 1, UNREADABLE, &told(found)),
-                _ => self.warn(found.line as usize + 1, &told(found)),
-            }
-        }
-        if !document.is_readable() {
-            return;
-        }
-
-        let attribute = |name: &str| block.fence.value(name).map(str::to_owned);
-        if let Err(mistakes) = element_setup(&block.text, &attribute, lang) {
+    fn figure(&mut self, code: &CodeBlock, block: &Block) {
+        if let Err(mistakes) = element_setup(&code.text, &|name| block.attribute(name), self.lang) {
             for mistake in mistakes {
-                self.say(block.line, UNREADABLE, &mistake.message);
+                self.say(code.line, UNREADABLE, &mistake.message);
             }
             return;
         }
-
-        let expectations = fencelab::run(&document.parsed.timeline).expectations;
-        let unmet = expectations.iter().find(|expected| !expected.passed);
-        let (status, message) = text_line(&document, Explorer::new(Options::default()), lang);
-        self.say(unmet.map_or(block.line, |unmet| unmet.line as usize + 1), status, &message);
-    }
-}
-
-/// Whether the plugins would ignore this attribute of a quiz (`web/npm/plugins/quiz.ts`).
-fn is_misspelt(Word { name, value }: &Word) -> bool {
-    let Some(value) = value.as_deref().map(str::to_lowercase) else { return false };
-    match name.as_str() {
-        "attempts" => value != "first" && value != "best",
-        "theme" => value != "light" && value != "dark",
-        "id" | "lang" | "seed" => false,
-        _ => true,
+        let explorer = Explorer::new(Options::default());
+        let (status, message) = text_line(&Document::parse(&code.text), explorer, self.lang);
+        self.say(code.line, status, &message);
     }
 }
 

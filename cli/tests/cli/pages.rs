@@ -61,28 +61,35 @@ fn a_page_without_blocks_passes_only_beside_one_that_has_some() {
     );
 }
 
+/// `web/npm/tests/pages.test.mjs` runs the same table against both plugins and `startCodeBlocks`.
 #[test]
-fn no_quiz_is_skipped_in_silence() {
-    let quiz = "~~~fencelab-quiz\nWho?\n- [x] A\n- [ ] B\n~~~\n";
-    for (second, status, said) in [
-        (format!("<details>\n{quiz}"), 2, "1.md:8: Markdown doesn't read this"),
-        (quiz.replace('~', "～"), 2, "1.md:7: Markdown doesn't read this"),
-        (
-            "<fencelab-quiz>\nWho?\n</fencelab-quiz>".to_owned(),
-            2,
-            "1.md:7: Markdown doesn't read this",
-        ),
-        (
-            quiz.replace("quiz", "quiz attempt=first"),
-            0,
-            "1.md:7: warning: `attempt=first` is unknown",
-        ),
-        (quiz.replace("fencelab-quiz", "{.fencelab-quiz}"), 2, "1.md:7: there is no language"),
-        (quiz.replace("-quiz", " quiz"), 2, "1.md:7: there is no language"),
-        (quiz.replace("B\n~~~", "B\n\nMore notes."), 2, "1.md:7: this quiz never ends"),
-        (format!("<!--\n{quiz}-->\n\n````md\n{quiz}````"), 0, "1.md:1: no mistakes"),
-    ] {
-        let (code, out) = check("page-skipped", &[&format!("{quiz}\n{second}")]);
-        assert!(code == Some(status) && out.contains(said), "{second}: {code:?} {out}");
+fn each_page_of_the_table_has_its_result() {
+    let table = include_str!("../../../tests/cases/pages.txt");
+    for row in table.split("\n==== ").skip(1) {
+        let (head, page) = row.split_once("\n----\n").expect("a row has a page");
+        let (_, out) = check("page-table", &[page]);
+        let mut elements = 0;
+        let mut mistakes = 0;
+        for (label, expected) in head.lines().filter_map(|line| line.split_once(": ")) {
+            elements += usize::from(label == "element");
+            if label == "mistake" {
+                let (line, words) = expected.split_once(' ').expect("a line, and words");
+                let place = format!("1.md:{line}: ");
+                let is_told =
+                    out.lines().any(|told| told.starts_with(&place) && told.contains(words));
+                assert!(is_told, "{head}\n{out}");
+                mistakes += 1;
+            }
+        }
+
+        // Beside a page that passes, the status is that of this page's blocks.
+        let (status, _) = check("page-table", &[page, LATE]);
+        assert_eq!(status == Some(0), mistakes == 0, "{head}\n{out}");
+        if mistakes == 0 {
+            let results = out.lines().filter(|told| !told.contains(": warning: "));
+            let blocks =
+                results.filter(|told| told.starts_with("1.md:") && !told.starts_with("1.md: "));
+            assert_eq!(blocks.count(), elements, "{head}\n{out}");
+        }
     }
 }

@@ -19,6 +19,7 @@ mod parsed;
 mod parser;
 mod problem;
 mod quote;
+mod recognise;
 mod recorder;
 mod statement;
 mod symbols;
@@ -31,6 +32,7 @@ pub use parsed::Parsed;
 pub use parser::parse_as_typed;
 pub use problem::{Code, Mistake, Problem};
 pub use quote::{QUOTE_CHARS_MAX, Quote};
+pub use recognise::has_timeline_line;
 
 pub(crate) use cursor::Cursor;
 pub(crate) use error::{ParseError, sort_diagnostics};

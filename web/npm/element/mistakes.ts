@@ -32,10 +32,21 @@ export function stopped(text: string, isChinese: boolean): Mistake {
   return [isChinese ? STOPPED.zh : STOPPED.en, text, ""];
 }
 
+// Each line of a message is a paragraph. Indented lines, such as a failing order, stay together as a listing.
+export function paragraphsOf(message: string): { text: string; isListing: boolean }[] {
+  const parts = message.match(/^ .*(\n+ .*)*|^.+/gm) ?? [];
+  return parts.map((text) => ({ text, isListing: text.startsWith(" ") }));
+}
+
 export function mistakeNote([message, line, help]: Mistake): HTMLElement {
-  const note = make("div", "fl-mistake", make("p", "", ...marked(message)));
+  const quoted = line ? [make("pre", "", line)] : [];
+  const note = make("div", "fl-mistake", ...paragraphs(message), ...quoted, ...paragraphs(help));
   note.setAttribute("role", "alert");
-  if (line) note.append(make("pre", "", line));
-  if (help) note.append(make("p", "", ...marked(help)));
   return note;
+}
+
+function paragraphs(message: string): HTMLElement[] {
+  return paragraphsOf(message).map(({ text, isListing }) =>
+    isListing ? make("pre", "", text) : make("p", "", ...marked(text)),
+  );
 }

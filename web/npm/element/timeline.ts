@@ -13,8 +13,10 @@ import { fitLabels } from "./font";
 import { failedToLoad, type Mistake, mistakeNote, stopped, swallowedText } from "./mistakes";
 import { loadModule, type Module } from "./module";
 import { whenNear } from "./near";
+import { PastedBlock } from "./pasted";
 import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "./shadow";
 import { ShadowStyle } from "./style";
+import { inTurn } from "./turns";
 
 const STYLE = new ShadowStyle(css, "fl-card");
 
@@ -27,6 +29,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #card = make("div", "fl-card");
   readonly #content = make("slot");
+  readonly #pasted = new PastedBlock(this);
   #figure: Island | undefined;
   // What a script has set, if anything.
   #assignedText: string | undefined;
@@ -37,7 +40,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   // Why the card shows a message instead.
   #failure: FencelabFailure | undefined;
   #statusTimer: ReturnType<typeof setTimeout> | undefined;
-  #hasComeNear = false;
+  #mayStart = false;
   #stopWaiting: (() => void) | undefined;
 
   constructor() {
@@ -98,7 +101,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   }
 
   get #isCurrent(): boolean {
-    return this.#inputs === this.#drawnFrom && this.#card.hasChildNodes();
+    return this.#inputs === this.#drawnFrom && Boolean(this.#figure ?? this.#failure);
   }
 
   #redraw(): void {
@@ -125,7 +128,8 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     // The parser may have added the poster meanwhile.
     if (this.#keepsPoster()) return;
     this.#reportSoon();
-    if (this.isConnected && this.#isCurrent) return;
+    if (this.isConnected) this.#pasted.read(module, this.#authorText);
+    if (this.isConnected && (this.#isCurrent || this.#waitsForTurn())) return;
     if (this.#inputs !== this.#drawnFrom) this.#changedText = undefined;
     this.#failure = undefined;
     this.#drawnFrom = this.#inputs;
@@ -153,27 +157,43 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     else this.#reportSoon();
   }
 
-  // An element with a poster shows that until the reader comes near. Any other has no height yet, so it starts at once.
+  // An element with a poster shows that until the reader comes near.
   #keepsPoster(): boolean {
-    if (this.#hasComeNear || isEager(this) || this.#drawnFrom !== undefined || !hasPoster(this)) return false;
+    if (this.#mayStart || isEager(this) || this.#drawnFrom !== undefined || !hasPoster(this)) return false;
     if (!this.#content.parentNode) this.#root.append(this.#content);
     if (this.isConnected) this.#stopWaiting ??= whenNear(this, this.#start);
     return true;
   }
 
+  // An element without a poster keeps about a figure's height free until its turn.
+  #waitsForTurn(): boolean {
+    if (this.#mayStart || isEager(this) || this.#authorText === "") return false;
+    if (!this.#card.hasChildNodes()) this.#card.append(make("div"));
+    this.#stopWaiting ??= inTurn(this, this.#start);
+    return true;
+  }
+
   readonly #start = (): void => {
-    this.#hasComeNear = true;
+    this.#mayStart = true;
     void this.#update();
   };
 
   #draw(module: Module): void {
+    this.#mayStart = true;
+    const mistakes = this.#pasted.mistakes(this.#isChinese);
+    if (mistakes.length > 0) {
+      this.#fail("mistakes", mistakes);
+      return;
+    }
+
     const place = this.#card.appendChild(make("div"));
     fitLabels(this.#card);
     // The page's font may still be on its way.
     void this.ownerDocument.fonts.ready.then(() => fitLabels(this.#card));
     try {
       const width = place.clientWidth || FIRST_WIDTH;
-      this.#figure = module.mount_element(place, this, this.#authorText, this.#changedText, this.#isChinese, width);
+      const text = this.#pasted.inside(this.#authorText);
+      this.#figure = module.mount_element(place, this, text, this.#changedText, this.#isChinese, width);
     } catch (error) {
       if (!Array.isArray(error)) throw error;
       if (this.#assignedText === undefined && hasParagraphs(this)) this.#showSwallowed(error);
@@ -216,7 +236,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   readonly #reportChange = (event: Event): void => {
     const detail = (event as CustomEvent<FencelabChange>).detail;
     // The figure also speaks up when its handle was only touched.
-    if (detail.text === this.text) return;
+    if (detail.text === this.#pasted.inside(this.text)) return;
     this.#changedText = detail.text;
     this.dispatchEvent(new CustomEvent("change", { detail, bubbles: true }));
   };

@@ -78,7 +78,7 @@ export interface FencelabAttributes {
   fix?: string | undefined;
   /** Hides the sentence with the outcome. */
   verdict?: "hidden" | undefined;
-  /** `"eager"` starts a figure from a Markdown plugin before the reader scrolls near it. */
+  /** `"eager"` starts a figure at once, however far it is from the reader. */
   loading?: "eager" | "lazy" | undefined;
 }
 

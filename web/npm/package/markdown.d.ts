@@ -8,6 +8,6 @@ export interface FencelabMarkdownOptions {
   theme?: "light" | "dark" | undefined;
   /** The width of the picture that shows until the figure starts, from 320 to 4000 pixels: 360 unless given. */
   width?: number | undefined;
-  /** Makes a mistake in a block fail the build. Otherwise, the page shows the mistake, and the build goes on. */
+  /** A mistake in a block fails the build. With `false`, the build prints it and goes on, and the page shows it. */
   strict?: boolean | undefined;
 }

@@ -83,7 +83,7 @@ export interface FencelabQuizAttributes {
   attempts?: "first" | "best" | undefined;
 }
 
-/** Replaces each `fencelab-quiz` and `timeline` code block in `root`, or in the page, by its element. Gives those elements. */
+/** Replaces each `fencelab-quiz` and `timeline` code block in `root`, or in the page, by its element, unless it's another tool's. Gives those elements. */
 export function startCodeBlocks(root?: ParentNode): Promise<HTMLElement[]>;
 
 declare global {

@@ -1,35 +1,90 @@
-// Turns a code block into an element, and tells its author what's wrong with it. Both plugins do that the same way.
+// Turns a page's code blocks into elements, and tells its author what's wrong with them. Both plugins do that the same way.
 
 import type { FencelabMarkdownOptions } from "fencelab/remark";
-import { renderMisspeltQuiz, renderQuiz } from "./quiz";
-import type { Rendered } from "./rendered";
+import { isChineseTag } from "../element/attributes";
+import { type Block, type BlockRemark, shownRemark } from "../element/block";
+import { readBlock, strayFences } from "./module";
+import { renderQuiz } from "./quiz";
+import { quotedLine } from "../element/quiz/reading";
+import { notes, type Rendered, type Warning } from "./rendered";
 import { renderTimeline } from "./timeline";
 
+// A fenced code block, as the plugin's renderer has found it.
 export interface CodeBlock {
-  language: string;
-  // What follows the language on the opening fence.
-  meta: string;
+  // What follows the backticks or tildes.
+  info: string;
   text: string;
-  file: string;
-  // That of the opening fence, from 1.
+  // The lines of its fences, from 1. Both are 0 for a block that another plugin has made.
   line: number;
+  lastLine: number;
 }
 
-// Returns nothing for a block that isn't ours. With the option `strict`, a mistake is thrown.
-export function renderBlock(block: CodeBlock, options: FencelabMarkdownOptions): Rendered | undefined {
-  const rendered = renderLanguage(block, options);
-  if (!rendered) return undefined;
-
-  const lines = rendered.warnings.map(({ line, message }) => `${block.file}:${block.line + line}: ${message}`);
-  if (options.strict && rendered.kind === "mistakes") throw new Error(lines.join("\n"));
-  // Site generators don't print remark's own messages.
-  for (const line of lines) console.warn(line);
-  return rendered;
+export interface Page {
+  file: string;
+  source: string;
+  // How many lines the file has above `source`.
+  linesAbove: number;
+  blocks: CodeBlock[];
+  // Whether the renderer can be right about a block where CommonMark sees none, as right below a tag in MDX.
+  readsTags: boolean;
 }
 
-function renderLanguage({ language, meta, text }: CodeBlock, options: FencelabMarkdownOptions): Rendered | undefined {
-  if (language === "timeline") return renderTimeline(text, meta, options);
-  if (language.toLowerCase() === "fencelab-quiz") return renderQuiz(text, meta, options);
-  if (/fence.?lab/i.test(language)) return renderMisspeltQuiz(language, text, options);
-  return undefined;
+// Gives what each block becomes, or nothing for one that isn't ours. Throws all mistakes, unless `strict` is false.
+export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rendered | undefined)[] {
+  const lines = page.source.split(/\r\n?|\n/);
+  const place = (line: number): string => `${page.file}:${page.linesAbove + line}`;
+  const mistakes: string[] = [];
+  for (const stray of strayFences(page.source)) {
+    if (page.readsTags && page.blocks.some(({ line }) => line === stray.line)) continue;
+    mistakes.push(`${place(stray.line)}: ${speaksChinese(options.lang, page.source) ? stray.zh : stray.en}`);
+  }
+
+  const ids: string[] = [];
+  const results = page.blocks.map(({ info, text, line, lastLine }) => {
+    const source = lines.slice(line - 1, lastLine).join("\n");
+    const block = readBlock(info, text, source, page.linesAbove + line, ids);
+    if (!block) return undefined;
+    for (const [name, value] of block.attributes) if (name === "id") ids.push(value);
+
+    const rendered = renderBlock(block, options);
+    const told = (warning: Warning): string => {
+      const quoted = quotedLine(warning, text);
+      return `${place(line + warning.line)}: ${warning.message}${quoted && `\n> ${quoted}`}`;
+    };
+    // Site generators don't print remark's own messages.
+    for (const warning of rendered.warnings) console.warn(told(warning));
+    if (rendered.kind === "mistakes") mistakes.push(...rendered.mistakes.map(told));
+    return rendered;
+  });
+
+  if (mistakes.length > 0 && options.strict !== false) throw new Error(mistakes.join("\n"));
+  for (const mistake of mistakes) console.warn(mistake);
+  return results;
+}
+
+function renderBlock(block: Block, options: FencelabMarkdownOptions): Rendered {
+  const isFigure = block.language === "timeline";
+  const attributes: Record<string, string> = isFigure ? { lang: "en" } : {};
+  if (options.lang) attributes["lang"] = options.lang;
+  if (options.theme) attributes["theme"] = options.theme;
+  Object.assign(attributes, Object.fromEntries(block.attributes));
+
+  const isChinese = speaksChinese(attributes["lang"], block.text);
+  const inLanguage = ({ line, zh, en }: BlockRemark): Warning => ({ line, message: isChinese ? zh : en });
+  const warnings = block.warnings.map(inLanguage);
+  if (block.mistakes.length > 0) {
+    const note = notes(block.mistakes.map((mistake) => shownRemark(mistake, block, isChinese)));
+    // A quiz's code has the answers.
+    return { kind: "mistakes", note, keepsCode: isFigure, mistakes: block.mistakes.map(inLanguage), warnings };
+  }
+
+  const rendered = isFigure
+    ? renderTimeline(block.text, attributes, isChinese, options.width)
+    : renderQuiz(block.text, attributes, isChinese);
+  return { ...rendered, warnings: [...warnings, ...rendered.warnings] };
+}
+
+// Without a `lang`, the live quiz has the page's language. A plugin can't see that, and goes by the author's words.
+function speaksChinese(lang: string | undefined, text: string): boolean {
+  return lang === undefined ? /\p{Script=Han}/u.test(text) : isChineseTag(lang);
 }

@@ -4,9 +4,10 @@
 
 import type { FencelabMarkdownOptions } from "fencelab/markdown-it";
 import type { Element } from "hast";
-import type { MarkdownIt } from "markdown-it";
-import { renderBlock } from "./block";
+import type { MarkdownIt, Token } from "markdown-it";
+import { type CodeBlock, renderPage } from "./block";
 import { toHtml } from "./hast";
+import type { Rendered } from "./rendered";
 
 // The whole text of each page that is being rendered.
 const sources = new WeakMap<object, string>();
@@ -14,19 +15,30 @@ const sources = new WeakMap<object, string>();
 export default function fencelab(md: MarkdownIt, options: FencelabMarkdownOptions = {}): void {
   const renderCode = md.renderer.rules["fence"];
   if (!renderCode) throw new Error("fencelab/markdown-it: this renderer has no rule for code blocks");
+
+  // Runs before other plugins take their words out of a block's first line.
+  md.core.ruler.after("block", "fencelab", ({ tokens, src, env, inlineMode }) => {
+    if (inlineMode) return;
+    const fences = tokens.filter((token) => token.type === "fence");
+    const blocks = fences.map((token) => codeBlock(token, md));
+    const readsTags = Boolean(md.options.html);
+    const page = { file: fileOf(env), source: src, linesAbove: linesOfFrontMatter(env), blocks, readsTags };
+    const results = renderPage(page, options);
+    for (const [index, token] of fences.entries()) {
+      if (results[index]) token.meta = { ...token.meta, fencelab: results[index] };
+    }
+  });
+
   md.renderer.rules["fence"] = (tokens, index, ...rest) => {
     const token = tokens[index];
-    if (!token) return renderCode(tokens, index, ...rest);
-    const [language = "", ...words] = token.info.trim().split(/\s/);
-    const [, env] = rest;
-    const meta = md.utils.unescapeAll(words.join(" "));
-    const text = token.content.replace(/\n$/, "");
-    const line = linesOfFrontMatter(env) + (token.map?.[0] ?? 0) + 1;
-    const block = renderBlock({ language, meta, text, file: fileOf(env), line }, options);
-    if (!block) return renderCode(tokens, index, ...rest);
+    const block = token?.meta?.["fencelab"] as Rendered | undefined;
+    if (!token || !block) return renderCode(tokens, index, ...rest);
 
-    if (block.kind === "element") return asHtml(block.element);
-    return asHtml(block.note) + (block.keepsCode ? renderCode(tokens, index, ...rest) : "");
+    const code = block.kind === "mistakes" && block.keepsCode ? renderCode(tokens, index, ...rest) : "";
+    const html = asHtml(block.kind === "element" ? block.element : block.note) + code;
+    if (!isInCodeGroup(tokens, index)) return html;
+    // VitePress shows and hides a group's tabs by these classes, and marks the first tab in its `info`.
+    return `<div class="vp-block${token.info.endsWith(" active") ? " active" : ""}">${html}</div>\n`;
   };
 
   const render = md.render.bind(md);
@@ -34,6 +46,16 @@ export default function fencelab(md: MarkdownIt, options: FencelabMarkdownOption
     if (env) sources.set(env, source);
     return render(source, env);
   };
+}
+
+function codeBlock(token: Token, md: MarkdownIt): CodeBlock {
+  const [above, lastLine] = token.map ?? [-1, 0];
+  return { info: md.utils.unescapeAll(token.info), text: token.content.replace(/\n$/, ""), line: above + 1, lastLine };
+}
+
+function isInCodeGroup(tokens: Token[], index: number): boolean {
+  const edges = tokens.slice(0, index).filter((token) => token.type.startsWith("container_code-group_"));
+  return edges.at(-1)?.nesting === 1;
 }
 
 // VitePress compiles the page as a Vue template. Without `v-pre`, it would look for a component of the element's name,

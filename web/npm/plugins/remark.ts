@@ -5,34 +5,40 @@
 import type { FencelabMarkdownOptions } from "fencelab/remark";
 import type { Element } from "hast";
 import type { Code, Node, Parent } from "mdast";
-import { renderBlock } from "./block";
+import { type CodeBlock, renderPage } from "./block";
+import type { Rendered } from "./rendered";
 
 interface File {
   path?: string;
+  value?: string | Uint8Array;
 }
 
 export default function fencelab(options: FencelabMarkdownOptions = {}): (tree: Node, file: File) => void {
-  return (tree, file) => replaceBlocks(tree, file, options);
+  return (tree, { path = "Markdown", value = "" }) => {
+    const source = typeof value === "string" ? value : new TextDecoder().decode(value);
+    const found = codeIn(tree);
+    const blocks = found.map(({ code }) => codeBlock(code));
+    const results = renderPage({ file: path, source, linesAbove: 0, blocks, readsTags: true }, options);
+    for (const [index, { code, siblings }] of found.entries()) {
+      const block = results[index];
+      if (block) siblings.splice(siblings.indexOf(code), 1, ...nodesFor(block, code));
+    }
+  };
 }
 
-function replaceBlocks(node: Node, file: File, options: FencelabMarkdownOptions): void {
-  if (!("children" in node)) return;
-  const children: Node[] = [];
-  for (const child of (node as Parent).children) {
-    replaceBlocks(child, file, options);
-    if (child.type === "code") children.push(...nodesFor(child, file, options));
-    else children.push(child);
-  }
-  node.children = children;
+// A node without a language may be indented code.
+function codeIn(node: Node): { code: Code; siblings: Node[] }[] {
+  const siblings = "children" in node ? (node as Parent).children : [];
+  return siblings.flatMap((child) => (child.type === "code" && child.lang ? [{ code: child, siblings }] : codeIn(child)));
 }
 
-function nodesFor(code: Code, file: File, options: FencelabMarkdownOptions): Node[] {
+function codeBlock({ lang, meta, value, position }: Code): CodeBlock {
   // remark keeps Windows' line ends, and an HTML parser doesn't.
-  const text = code.value.replace(/\r\n?/g, "\n");
-  const place = { file: file.path ?? "Markdown", line: code.position?.start.line ?? 1 };
-  const block = renderBlock({ language: code.lang ?? "", meta: code.meta ?? "", text, ...place }, options);
-  if (!block) return [code];
+  const text = value.replace(/\r\n?/g, "\n");
+  return { info: `${lang} ${meta ?? ""}`, text, line: position?.start.line ?? 0, lastLine: position?.end.line ?? 0 };
+}
 
+function nodesFor(block: Rendered, code: Code): Node[] {
   if (block.kind === "element") return [shownAs(block.element)];
   return block.keepsCode ? [shownAs(block.note), code] : [shownAs(block.note)];
 }

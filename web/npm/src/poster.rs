@@ -6,7 +6,7 @@ use crate::{
     error::{Outcome, not_serialised, panicked},
 };
 use fencelab_diagram::{
-    controls::{Mistake, element_setup, element_warnings},
+    controls::{Mistake, element_setup},
     svg::{Poster, stand_alone},
 };
 use roxmltree::{Document, Node};
@@ -25,7 +25,6 @@ enum Answer {
         other_outcomes: Vec<Vec<String>>,
         svg: Box<HastNode>,
         rules: Vec<String>,
-        warnings: Vec<[String; 3]>,
     },
     /// Each is a message, a line and help.
     Mistakes { mistakes: Vec<[String; 3]> },
@@ -73,7 +72,6 @@ pub fn poster(text: &JsValue, attributes: &JsValue, options: &JsValue) -> Outcom
                 other_outcomes: poster.other_outcomes,
                 svg: Box::new(HastNode::of(picture.root_element())),
                 rules: poster.rules,
-                warnings: element_warnings(&text, lang).into_iter().map(parts).collect(),
             }
         }
         Err(mistakes) => Answer::Mistakes { mistakes: mistakes.into_iter().map(parts).collect() },

@@ -299,6 +299,31 @@ test("ten share one module, also with the script twice and beside embed.js", asy
   assert.ok(await tab.evaluate(() => customElements.get("fencelab-figure") !== undefined));
 });
 
+test("of many figures, the nearest start first, each in a task of its own, and all before printing", async (context) => {
+  const record = `<script>
+    started = [];
+    addEventListener("fencelab-ready", ({ target }) => {
+      const drawn = [...document.querySelectorAll("fencelab-timeline")].filter((figure) => figure.shadowRoot.querySelector("svg"));
+      started.push({ id: target.id, drawn: drawn.length });
+    });
+  </script>`;
+  const figures = Array.from({ length: 30 }, (_, index) => element(`id="f${index}"`)).join("");
+  const { tab, figure } = await open(context, record + figures);
+  await tab.addScriptTag({ url: "node_modules/fencelab/script/element.js" });
+  await hasStatus(figure, "ready");
+  await tab.locator("#f29").scrollIntoViewIfNeeded();
+  await hasStatus(tab.locator("#f29"), "ready");
+  const started = await tab.evaluate("started");
+  assert.ok(started[0].drawn < 5 && started.findIndex(({ id }) => id === "f29") < 25, JSON.stringify(started));
+
+  const drawnForPrint = await tab.evaluate(async () => {
+    dispatchEvent(new Event("beforeprint"));
+    await new Promise((resolve) => setTimeout(resolve));
+    return [...document.querySelectorAll("fencelab-timeline")].filter((all) => all.shadowRoot.querySelector("svg")).length;
+  });
+  assert.equal(drawnForPrint, 30);
+});
+
 test("a strict policy only has to allow WebAssembly, and the element says so", async (context) => {
   const page = (more) =>
     `<meta http-equiv="content-security-policy" content="default-src 'none'; script-src file: ${more}">`;

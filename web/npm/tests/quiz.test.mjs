@@ -4,7 +4,7 @@ import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { DARK_PAPER, example, hasStatus, LATE, openTab, showsOutcome } from "./figure.mjs";
+import { DARK_PAPER, example, hasStatus, LATE, openTab, shortenPause, showsOutcome } from "./figure.mjs";
 import { BROWSER, imported, launchBrowser, output, project, tool } from "./project.mjs";
 import { renderersIn } from "./renderers.mjs";
 import { read, root } from "./support.mjs";
@@ -28,25 +28,24 @@ const HOSTILE = `~~~fencelab-quiz
 for (const [name, render] of Object.entries(RENDERERS)) {
   test(`${name}: a quiz reads without scripts, and doesn't give its answer away`, (context) => {
     const warn = context.mock.method(console, "warn", () => {});
-    const html = render(WITH_FIX.replace("quiz\n", "quiz id=week7 attempts=first onclick=x\n"), { strict: true });
-    const quiz = JSDOM.fragment(html).querySelector("fencelab-quiz#week7[attempts=first]:not([lang], [onclick])");
+    const html = render(WITH_FIX.replace("quiz\n", "quiz id=week7 attempts=first title=x\n"), { strict: true });
+    const quiz = JSDOM.fragment(html).querySelector("fencelab-quiz#week7[attempts=first]:not([lang], [title])");
     for (const words of ["Is your colleague right?", "    save(price)", "“We've just", "Yes. A has ten", "No. However"])
       assert.ok(quiz.textContent.includes(words), words);
-    assert.match(warn.mock.calls[0].arguments[0], /^post\.md:1: `onclick` is ignored/);
+    assert.match(warn.mock.calls[0].arguments[0], /^post\.md:1: `title` has no effect/);
     assert.doesNotMatch(quiz.innerHTML, /\[x]|A pause fits|Only the database|renew-first|token|acquire/);
     assert.match(JSDOM.fragment(render(TWO)).textContent, /同事说得对吗.*不对。读完以后.*第2题/s);
   });
 
-  test(`${name}: a mistake has its line, and fails a strict build`, (context) => {
+  test(`${name}: a mistake has its line, and fails the build unless \`strict\` is false`, (context) => {
     const warn = context.mock.method(console, "warn", () => {});
-    const page = JSDOM.fragment(render(WRONG_KEY));
+    const page = JSDOM.fragment(render(WRONG_KEY, { strict: false }));
     assert.match(page.querySelector("[role=note]").textContent, /^Line 10 of this quiz: .*says yes/);
     assert.equal(page.querySelector("fencelab-quiz, pre"), null);
     assert.match(warn.mock.calls[0].arguments[0], /^post\.md:15: .*says yes/);
 
     assert.throws(() => render(WRONG_KEY, { strict: true }), /post\.md:15: .*says yes/);
-    assert.throws(() => render(TWO.replace("-quiz", "-qiuz"), { strict: true }), /post\.md:3: /);
-    assert.throws(() => render("```timeline\nlock L\nA aquire\n```", { strict: true }), /post\.md:3: /);
+    assert.throws(() => render(WRONG_KEY), /post\.md:15: .*says yes/);
   });
 
   test(`${name}: an author's HTML stays text`, (context) => {
@@ -271,6 +270,20 @@ test("code blocks start when the page asks, also beside the element's own script
   assert.equal(await quizzes.nth(1).locator("img, a:not([href^=https])").count(), 0);
   await answer(quizzes.last(), "a");
   assert.deepEqual(await tab.locator("body > pre").allInnerTexts(), ["ls\n"]);
+});
+
+test("a block that's pasted with its fences works, and has the attributes of its first line", async (context) => {
+  const quiz = `<fencelab-quiz seed="own">\n  ~~~fencelab-quiz id=w7 attempts=first seed=1\n${PICK}\n~~~\n</fencelab-quiz>`;
+  const figure = `<fencelab-timeline>\n\`\`\`timeline ask="How long?"\n${LATE}\n\`\`\`\n</fencelab-timeline>`;
+  const { tab } = await open(context, quiz + figure + SCRIPT);
+  const pasted = tab.locator("#w7[attempts=first][seed=own]");
+  await answer(pasted, "b");
+  await tab.getByText("How long?", { exact: true }).waitFor();
+  await shortenPause(tab.locator("fencelab-timeline"));
+
+  await set(pasted, { state: null });
+  await pasted.evaluate((element, text) => Object.assign(element, { text }), PICK);
+  await hasStatus(tab.locator("fencelab-quiz:not([id], [attempts])"), "ready");
 });
 
 test("a text that the browser has read as HTML is refused", async (context) => {

@@ -2,7 +2,7 @@
 
 use crate::markdown::{
     text::{joined, keep_between},
-    typed::half_width,
+    typed::{half_width, is_blank},
 };
 use fencelab_lesson::Span;
 
@@ -12,7 +12,7 @@ const VERDICTS: [(&str, bool); 4] = [("yes", true), ("no", false), ("对", true)
 /// Whether these words agree, and where their reason begins.
 fn find(text: &str) -> Option<(bool, usize)> {
     VERDICTS.into_iter().find_map(|(word, agrees)| {
-        let (start, rest) = text.split_at_checked(word.len())?;
+        let (start, rest) = text.trim_start_matches(is_blank).split_at_checked(word.len())?;
         let is_whole_word = start.eq_ignore_ascii_case(word) && begins_with_punctuation(rest);
         let reason = rest.trim_start_matches(|sign| is_separator(sign) || sign == ' ');
         // A minus before a number belongs to the reason.
@@ -27,7 +27,7 @@ fn is_separator(sign: char) -> bool {
 
 /// Neither "No one" nor "No-op" does.
 fn begins_with_punctuation(rest: &str) -> bool {
-    let rest = rest.trim_start();
+    let rest = rest.trim_start_matches(is_blank);
     if let Some(after) = rest.strip_prefix('-') {
         return !after.starts_with(char::is_alphanumeric);
     }

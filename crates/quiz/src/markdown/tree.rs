@@ -44,7 +44,7 @@ pub fn parse(text: &str, warnings: &mut Vec<Mistake>) -> Result<Vec<Node>, Mista
     let parser = Parser::new_ext(text, Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES);
     let lines = LineIndex::new(text);
     let events = parser.into_offset_iter().peekable();
-    Reader { text, lines, events, warnings, last_box: None }.nodes(0)
+    Reader { text, lines, events, warnings, last_box: None, option_start: None }.nodes(0)
 }
 
 struct Reader<'a> {
@@ -54,6 +54,8 @@ struct Reader<'a> {
     warnings: &'a mut Vec<Mistake>,
     /// The box of the item that is being read.
     last_box: Option<bool>,
+    /// Where the question's latest option begins.
+    option_start: Option<usize>,
 }
 
 impl Reader<'_> {
@@ -73,7 +75,7 @@ impl Reader<'_> {
             }
             // An item of a tight list has no paragraph around its words.
             if is_inline(&event) {
-                nodes.push(Node { line, kind: NodeKind::Paragraph(self.spans()) });
+                nodes.push(Node { line, kind: NodeKind::Paragraph(self.spans()?) });
                 continue;
             }
 
@@ -98,7 +100,10 @@ impl Reader<'_> {
         depth: usize,
     ) -> Result<NodeKind, Mistake> {
         Ok(match tag {
-            Tag::Heading { .. } => NodeKind::Heading(self.spans_and_end()),
+            Tag::Heading { .. } => {
+                self.option_start = None;
+                NodeKind::Heading(self.spans_and_end()?)
+            }
             Tag::BlockQuote(_) => NodeKind::Quotation {
                 is_attached: !self.text[..range.start].ends_with("\n\n"),
                 nodes: self.nodes(depth + 1)?,
@@ -117,7 +122,7 @@ impl Reader<'_> {
                 let html = self.raw_text(TagEnd::HtmlBlock);
                 self.html(&html, self.lines.line_at(range.start))?
             }
-            _ => NodeKind::Paragraph(self.spans_and_end()),
+            _ => NodeKind::Paragraph(self.spans_and_end()?),
         })
     }
 
@@ -172,22 +177,46 @@ impl Reader<'_> {
         raw
     }
 
-    fn spans_and_end(&mut self) -> Vec<Span> {
+    fn spans_and_end(&mut self) -> Result<Vec<Span>, Mistake> {
         let spans = self.spans();
         self.events.next();
         spans
     }
 
-    fn spans(&mut self) -> Vec<Span> {
+    fn spans(&mut self) -> Result<Vec<Span>, Mistake> {
         let mut writer = SpanWriter::default();
         while let Some((event, range)) = self.events.next_if(|(event, _)| is_inline(event)) {
+            if matches!(event, Event::SoftBreak | Event::HardBreak) {
+                self.check_next_line(range.end)?;
+            }
             if let Event::TaskListMarker(is_ticked) = event {
                 self.last_box = Some(is_ticked);
+                self.option_start = Some(range.start);
             } else if let Some(warning) = writer.add(event) {
                 self.warnings.push(Mistake::new(self.lines.line_at(range.start), warning));
             }
         }
-        writer.finish()
+        Ok(writer.finish())
+    }
+
+    /// Markdown adds an unindented line to the option or the feedback right above it, where an explanation gives the answer
+    /// away. A line that begins with a small letter only goes on with a sentence.
+    fn check_next_line(&self, start: usize) -> Result<(), Mistake> {
+        let (above, line) = self.text.split_at(start);
+        let is_new_sentence = above.ends_with('\n')
+            && !line.starts_with([' ', '\t', '>'])
+            && !line.starts_with(char::is_lowercase);
+        let is_in_option = |option: usize| !above[option..].contains("\n\n");
+        if !is_new_sentence || !self.option_start.is_some_and(is_in_option) {
+            return Ok(());
+        }
+        Err(Mistake::new(
+            self.lines.line_at(start),
+            bilingual!(
+                zh: "Markdown会把这一行接在上面的选项后面。如果它是解释，请在它上面空一行；如果它属于那个选项，请缩进两格",
+                en: "Markdown joins this line to the option above it. If it's the explanation, put an empty line above it. If it belongs to that option, indent it by two spaces",
+            ),
+        ))
     }
 }
 

@@ -15,8 +15,20 @@ pub fn half_width(sign: char) -> char {
     }
 }
 
+/// Whether it's a sign without a width, which comes along with text from a chat or a web page. Joiners aren't, since words
+/// and emoji need them.
+pub fn is_invisible(sign: char) -> bool {
+    matches!(sign, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}' | '\u{feff}')
+}
+
+/// Whether a reader sees nothing of this sign.
+pub fn is_blank(sign: char) -> bool {
+    sign.is_whitespace() || is_invisible(sign)
+}
+
 pub fn cleaned(block: &str) -> String {
-    let text = dedent(&with_unix_line_ends(block));
+    let lines: Vec<_> = with_unix_line_ends(block).lines().map(with_visible_markup).collect();
+    let text = dedent(&lines.join("\n"));
     let is_fence =
         |event: &Event<'_>| matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))));
     let events = Parser::new(&text).into_offset_iter();
@@ -36,6 +48,28 @@ pub fn cleaned(block: &str) -> String {
         start = end + 1;
     }
     cleaned
+}
+
+/// Takes out the invisible signs that would hide markup. Those among the words stay, because a stored answer knows its
+/// question by its words.
+fn with_visible_markup(line: &str) -> String {
+    let visible = line.replace(is_invisible, "");
+    let start = visible.trim_start();
+    if start.is_empty() || start.starts_with("```") || start.starts_with("~~~") {
+        return visible;
+    }
+
+    let markup_length = if as_option(start).is_some() {
+        line.find(|sign| half_width(sign) == ']')
+    } else {
+        line.find(|sign| !is_blank(sign))
+            .filter(|_| start.starts_with(['>', '＞', '》', '#', '＃']))
+    };
+    let (markup, mut words) = line.split_at(markup_length.unwrap_or(0));
+    if start.trim_end().ends_with(['}', '｝']) {
+        words = words.trim_end_matches(is_invisible);
+    }
+    markup.replace(is_invisible, "") + words
 }
 
 fn cleaned_line(line: &str) -> String {

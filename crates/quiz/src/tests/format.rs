@@ -50,6 +50,8 @@ fn what_people_type_reads_like_the_clean_block() {
         &[("\n", "\n    "), ("A's lock", "    A's lock")],
         &[("paused.\n", "paused. <!-- a note -->\n\n<!--\nanother\n-->\n")],
         &[(says, &quoted)],
+        &[("- [x] ", "\u{200b}- [x] \u{200b}"), ("first}", "first}\u{200b}")],
+        &[("```timeline", "\u{feff}```timeline"), ("> We've", "\u{2060}> We've")],
     ] {
         assert_eq!(question(&claim_with(changes)), clean, "{changes:?}");
     }
@@ -174,12 +176,14 @@ fn a_stem_keeps_its_order_and_its_styles() {
 
 #[test]
 fn a_page_has_its_blocks_in_lists_and_callouts_but_not_in_examples() {
-    let page = "```a\r\n```\r\n\r\n> ~~~b x=1\n> y\n> ~~~\n\n!!! note\n\n    Try:\n\n    ```c\n    z\n    ```\n\n````d\n```e\n```\n````";
+    let page = "```a\r\n```\r\n\r\n> ~~~b x=1\n> y\n> ~~~\n\n!!! note\n\n    Try:\n\n    ```c\n    z\n    ```\n\n````d\n```e\n```\n````\n\
+                === \"Tab\"\n    ```f\n    !!! x\n    ```\n<Tabs>\n  <TabItem>\n    ```g\n    ```\n\nProse\n\n    ```h\n    ```";
     let found: Vec<_> = code_blocks(page)
         .into_iter()
         .map(|block| format!("{} {}", block.line, block.fence.language))
         .collect();
-    assert_eq!(found, ["1 a", "4 b", "12 c", "16 d"]);
+    assert_eq!(found, ["1 a", "4 b", "12 c", "16 d", "21 f", "26 g"]);
+    assert_eq!(code_blocks(page)[4].text, "!!! x\n");
 }
 
 proptest! {

@@ -1,16 +1,18 @@
-//! The module of `fencelab/quiz`. The Markdown plugins use it too, to check a quiz.
+//! The module of `fencelab/quiz`. The Markdown plugins use it too, to read a page.
 
 #![cfg(target_arch = "wasm32")]
 
+// This script defines `<fencelab-timeline>` too.
+#[path = "../../element/src/exports.rs"]
+mod exports;
 mod live;
 mod printed;
 mod reading;
 
+use exports::{ScriptMistake, for_script};
 use fencelab::wording::Lang;
 use fencelab_playground::Island;
 use reading::Reading;
-use serde::Serialize;
-use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
@@ -18,7 +20,7 @@ use web_sys::Element;
 #[wasm_bindgen]
 pub fn read_quiz(text: &str, is_chinese: bool) -> Result<JsValue, JsError> {
     let lang = if is_chinese { Lang::Zh } else { Lang::En };
-    Ok(Reading::of(text, lang).serialize(&Serializer::json_compatible())?)
+    for_script(&Reading::of(text, lang))
 }
 
 /// Shows the questions of a reading in `root`.
@@ -27,15 +29,8 @@ pub fn mount_quiz(root: Element, props: &JsValue) -> Result<Island, JsError> {
     fencelab_playground::mount::<live::BlockQuiz>(root, props)
 }
 
-/// As in the element's module, since this script defines `<fencelab-timeline>` too.
+/// The mistakes of a page that are in none of its code blocks.
 #[wasm_bindgen]
-pub fn mount_element(
-    root: Element,
-    host: &Element,
-    text: String,
-    now: Option<String>,
-    is_chinese: bool,
-    width: f64,
-) -> Result<Island, JsValue> {
-    fencelab_playground::mount_element(root, host, text, now, is_chinese, width)
+pub fn stray_fences(page: &str) -> Result<JsValue, JsError> {
+    for_script(&ScriptMistake::all(fencelab_quiz::page::stray_fences(page)))
 }

@@ -1,7 +1,12 @@
 // Turns a page's plain code blocks into elements, for generators that have no plugin.
 
-// The language of a block, and its element.
-const TAGS = { "fencelab-quiz": "fencelab-quiz", timeline: "fencelab-timeline" };
+import { type Block, TAGS } from "../block";
+import { loadModule, type Module } from "../module";
+import { takenIds } from "../pasted";
+
+// Most generators name the language on the `<code>`. Material's custom fences name it on the `<pre>`, and Jekyll and
+// Sphinx on a `<div>` around that.
+const MARKED = "pre, pre > code, div[class*=language-], div[class*=highlight-]";
 
 export async function startCodeBlocks(root?: ParentNode): Promise<HTMLElement[]> {
   // A server has no page.
@@ -9,24 +14,46 @@ export async function startCodeBlocks(root?: ParentNode): Promise<HTMLElement[]>
   if (document.readyState === "loading") {
     await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve));
   }
+  const module = await loadModule().catch(() => undefined);
 
+  const place = root ?? document;
   const elements = [];
-  for (const [language, tag] of Object.entries(TAGS)) {
-    for (const block of blocksIn(root ?? document, language)) {
-      const element = document.createElement(tag);
-      element.setAttribute("text", (block.querySelector("code") ?? block).textContent);
-      block.replaceWith(element);
-      elements.push(element);
-    }
+  for (const marked of place.querySelectorAll<HTMLElement>(MARKED)) {
+    // An outer element may have been replaced already.
+    const element = place.contains(marked) ? elementFor(marked, module) : undefined;
+    if (!element) continue;
+    (marked.closest("pre") ?? marked).replaceWith(element);
+    elements.push(element);
   }
   return elements;
 }
 
-// Most generators name the language on the `<code>`. Material's custom fences name it on the `<pre>`, and Jekyll on a
-// `<div>` around that.
-function blocksIn(root: ParentNode, language: string): Element[] {
-  const named = `.language-${language}`;
-  const marked = root.querySelectorAll(`pre > code${named}, pre${named}, pre.${language}, div${named}`);
-  const blocks = [...marked].map((element) => element.closest(`div${named}`) ?? element.closest("pre") ?? element);
-  return [...new Set(blocks)];
+function elementFor(marked: HTMLElement, module: Module | undefined): HTMLElement | undefined {
+  const info = infoOf(marked);
+  if (info === undefined) return undefined;
+  const text = marked.dataset["fencelabText"] ?? (marked.querySelector("code") ?? marked).textContent;
+  // Without WebAssembly, the element says why it can't run. As code, a quiz would show its answers.
+  if (!module) return info.startsWith("fencelab-quiz") ? elementWith("fencelab-quiz", [["text", text]]) : undefined;
+
+  const block: Block | null = module.read_block(info, text, "", 0, takenIds(marked));
+  if (!block) return undefined;
+  // An element shows the mistakes of a block that it gets with its fences.
+  if (block.mistakes.length > 0) return elementWith(block.language, [["text", `~~~${info}\n${text.trimEnd()}\n~~~`]]);
+  return elementWith(block.language, [...block.attributes, ["text", text]]);
+}
+
+function elementWith(language: Block["language"], attributes: Block["attributes"]): HTMLElement {
+  const element = document.createElement(TAGS[language]);
+  for (const [name, value] of attributes) element.setAttribute(name, value);
+  return element;
+}
+
+// As much of the block's first line as the generator has kept. `fencelab_blocks.py` keeps all of it.
+function infoOf(marked: HTMLElement): string | undefined {
+  const kept = marked.dataset["fencelabFence"];
+  if (kept !== undefined) return kept;
+  const [, language, rest = ""] = /(?:^|\s)(?:language|highlight)-(\S+)(.*)/.exec(marked.className) ?? [];
+  if (language === undefined) return Object.keys(TAGS).find((name) => marked.matches(`pre.${name}`));
+  // mdBook makes a class of each word. Other generators' further classes are their own.
+  return rest.includes("=") ? language + rest.replace(/ hljs\b/, "") : language;
 }

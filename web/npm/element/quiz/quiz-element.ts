@@ -15,6 +15,7 @@ import { make } from "../dom";
 import { fitLabels } from "../font";
 import { type Mistake, mistakeNote } from "../mistakes";
 import { loadModule } from "../module";
+import { PastedBlock } from "../pasted";
 import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "../shadow";
 import { ShadowStyle } from "../style";
 import { QuizAttempt } from "./attempt";
@@ -31,13 +32,14 @@ const STYLE = new ShadowStyle(css, "fl-page");
 const FOREIGN_TAG = ":not(script, pre, pre > code, pre span)";
 
 export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "state" | "score"> {
-  static observedAttributes = ["text", "lang", "theme", "seed", "attempts"];
+  static observedAttributes = ["text", "lang", "theme", "seed", "attempts", "id"];
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #page = make("div", "fl-page");
   // Shows the questions that a Markdown plugin has put into the element, until the quiz works.
   readonly #printed = make("slot");
   readonly #attempt = new QuizAttempt();
+  readonly #pasted = new PastedBlock(this);
   #island: Island | undefined;
   // What a script has set, if anything.
   #assignedText: string | undefined;
@@ -97,7 +99,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     adoptProperty(this, "text");
     adoptProperty(this, "state");
     addEventListener("fencelab-panic", this.#showPanic);
-    if (CAN_DRAW) this.#otherTabs = new OtherTabs(this.id, this.#followOtherTab);
+    this.#joinOtherTabs();
     if (this.#drawnFrom === undefined && this.hasAttribute("text")) this.#root.append(this.#printed);
     this.#applyTheme();
     this.#updateSoon();
@@ -105,8 +107,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   disconnectedCallback(): void {
     removeEventListener("fencelab-panic", this.#showPanic);
-    this.#otherTabs?.close();
-    this.#otherTabs = undefined;
+    this.#joinOtherTabs();
     this.#updateSoon();
   }
 
@@ -116,7 +117,14 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     if (name === "theme") this.#applyTheme();
     else if (name === "attempts") this.#page.dataset["attempts"] = this.#firstCounts ? "first" : "best";
     else if (name === "text") this.text = value;
+    else if (name === "id") this.#joinOtherTabs();
     else this.#updateSoon();
+  }
+
+  // Tabs know a quiz by its id, which a pasted block may bring along. A removed element leaves them.
+  #joinOtherTabs(): void {
+    this.#otherTabs?.close();
+    this.#otherTabs = CAN_DRAW && this.isConnected ? new OtherTabs(this.id, this.#followOtherTab) : undefined;
   }
 
   get #isChinese(): boolean {
@@ -156,6 +164,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
       return;
     }
 
+    if (this.isConnected) this.#pasted.read(module, this.text);
     if (this.#inputs !== this.#drawnFrom) {
       this.#drawnFrom = this.#inputs;
       this.#island?.destroy();
@@ -171,12 +180,18 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   }
 
   #draw(module: QuizModule): void {
-    const { text } = this;
+    const text = this.#pasted.inside(this.text);
     const isChinese = this.#isChinese;
     this.#printed.remove();
     this.#questions = undefined;
     if (this.#assignedText === undefined && this.querySelector(FOREIGN_TAG)) {
       this.#fail("mistakes", [[wordsIn(isChinese).hasTags, "", ""]]);
+      return;
+    }
+
+    const wrongFences = this.#pasted.mistakes(isChinese);
+    if (wrongFences.length > 0) {
+      this.#fail("mistakes", wrongFences);
       return;
     }
 

@@ -5,7 +5,7 @@ use crate::words::{self, words};
 use fencelab::{printable::visible, say, timeline::Drag, wording::Lang};
 
 impl Figure {
-    /// What to do, and what to find out. A lesson or an attribute that says either has said enough.
+    /// What to do, and what to find out. Once a lesson or an attribute says either, we add no words of our own.
     #[must_use]
     pub fn task(&self, lang: Lang) -> String {
         let setup = &self.setup;
@@ -14,7 +14,8 @@ impl Figure {
         let lacks_slider = matches!(said.drag, Some(Drag::Time(_))) && self.handle().is_none();
         let asked = said.ask.as_deref().filter(|_| !lacks_slider).map(visible);
         let (to_do, question) = match self.handle() {
-            _ if !setup.say.is_empty() || !setup.ask.is_empty() => (setup.say.clone(), &*setup.ask),
+            _ if !setup.ask.is_empty() => (setup.say.clone(), &*setup.ask),
+            _ if !setup.say.is_empty() => (setup.say.clone(), asked.as_deref().unwrap_or_default()),
             Some(handle) => {
                 let to_do = words::to_drag(handle, self.story.timeline(), lang);
                 (to_do, asked.as_deref().unwrap_or_else(|| self.prompt(handle, lang)))
