@@ -5,12 +5,13 @@
 const PAUSE_BEFORE_FAR = 60;
 
 const waiting = new Map<Element, () => void>();
-let timer: ReturnType<typeof setTimeout> | undefined;
+let isScheduled = false;
 
 // Calls `start` when it's the element's turn. Returns a function that cancels that.
 export function inTurn(element: Element, start: () => void): () => void {
   waiting.set(element, start);
-  timer ??= setTimeout(startNearest);
+  if (!isScheduled) setTimeout(startNearest);
+  isScheduled = true;
   addEventListener("beforeprint", startAll);
   return () => waiting.delete(element);
 }
@@ -18,7 +19,8 @@ export function inTurn(element: Element, start: () => void): () => void {
 function startNearest(): void {
   const figures = [...waiting.keys()].map((element) => ({ element, distance: distanceOf(element) }));
   const [nearest, next] = figures.sort((one, other) => one.distance - other.distance);
-  timer = next && setTimeout(startNearest, next.distance < innerHeight ? 0 : PAUSE_BEFORE_FAR);
+  isScheduled = next !== undefined;
+  if (next) setTimeout(startNearest, next.distance < innerHeight ? 0 : PAUSE_BEFORE_FAR);
   if (nearest) start(nearest.element);
 }
 

@@ -29,7 +29,9 @@ export default function fencelab(options: FencelabMarkdownOptions = {}): (tree: 
 // A node without a language may be indented code.
 function codeIn(node: Node): { code: Code; siblings: Node[] }[] {
   const siblings = "children" in node ? (node as Parent).children : [];
-  return siblings.flatMap((child) => (child.type === "code" && child.lang ? [{ code: child, siblings }] : codeIn(child)));
+  return siblings.flatMap((child) =>
+    child.type === "code" && child.lang ? [{ code: child, siblings }] : codeIn(child),
+  );
 }
 
 function codeBlock({ lang, meta, value, position }: Code): CodeBlock {

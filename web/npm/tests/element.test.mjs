@@ -319,7 +319,8 @@ test("of many figures, the nearest start first, each in a task of its own, and a
   const drawnForPrint = await tab.evaluate(async () => {
     dispatchEvent(new Event("beforeprint"));
     await new Promise((resolve) => setTimeout(resolve));
-    return [...document.querySelectorAll("fencelab-timeline")].filter((all) => all.shadowRoot.querySelector("svg")).length;
+    return [...document.querySelectorAll("fencelab-timeline")].filter((all) => all.shadowRoot.querySelector("svg"))
+      .length;
   });
   assert.equal(drawnForPrint, 30);
 });

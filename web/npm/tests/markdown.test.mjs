@@ -83,7 +83,7 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     assert.match(warn.mock.calls[0].arguments[0], /^post\.md:5: .*from read/s);
   });
 
-  test(`${name}: without `strict`, a block with a mistake stays, below a note with its line`, (context) => {
+  test(`${name}: with \`strict: false\`, a block with a mistake stays, below a note with its line`, (context) => {
     const warn = context.mock.method(console, "warn", () => {});
     const wrong = LATE.replace("A pause", "A <b>pause");
     for (const [lang, line] of [

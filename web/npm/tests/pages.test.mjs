@@ -56,7 +56,10 @@ after(() => browser?.close());
 /** Opens an empty page, and gives a function that starts the code blocks in some HTML. */
 const starter = async (context) => {
   const file = join(place, "page.html");
-  writeFileSync(file, '<!doctype html><meta charset="utf-8"><script src="node_modules/fencelab/script/quiz.js"></script>');
+  writeFileSync(
+    file,
+    '<!doctype html><meta charset="utf-8"><script src="node_modules/fencelab/script/quiz.js"></script>',
+  );
   const { tab } = await openTab(browser);
   context.after(() => tab.close());
   await tab.goto(pathToFileURL(file).href);

@@ -17,7 +17,7 @@ export const renderersIn = async (place) => {
 
   return {
     "markdown-it": (markdown, options) =>
-      new MarkdownIt().use(forMarkdownIt, options).render(markdown, { relativePath: "post.md" }),
+      new MarkdownIt({ html: true }).use(forMarkdownIt, options).render(markdown, { relativePath: "post.md" }),
     remark: (markdown, options) => {
       const processor = unified().use(remarkParse).use(forRemark, options).use(remarkRehype).use(rehypeStringify);
       return String(processor.processSync({ value: markdown, path: "post.md" }));
