@@ -15,6 +15,7 @@ import { loadModule, type Module } from "./module";
 import { whenNear } from "./near";
 import { PastedBlock } from "./pasted";
 import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "./shadow";
+import { STILL_WIDTH, stillFigure } from "./still";
 import { ShadowStyle } from "./style";
 import { inTurn } from "./turns";
 
@@ -41,6 +42,8 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   #failure: FencelabFailure | undefined;
   #statusTimer: ReturnType<typeof setTimeout> | undefined;
   #mayStart = false;
+  // Set once the element waits for its turn.
+  #module: Module | undefined;
   #stopWaiting: (() => void) | undefined;
 
   constructor() {
@@ -69,12 +72,14 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   connectedCallback(): void {
     adoptProperty(this, "text");
     addEventListener("fencelab-panic", this.#showPanic);
+    addEventListener("beforeprint", this.#showStill);
     this.#applyTheme();
     void this.#update();
   }
 
   disconnectedCallback(): void {
     removeEventListener("fencelab-panic", this.#showPanic);
+    removeEventListener("beforeprint", this.#showStill);
     this.#stopWaiting?.();
     this.#stopWaiting = undefined;
     void this.#update();
@@ -129,7 +134,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     if (this.#keepsPoster()) return;
     this.#reportSoon();
     if (this.isConnected) this.#pasted.read(module, this.#authorText);
-    if (this.isConnected && (this.#isCurrent || this.#waitsForTurn())) return;
+    if (this.isConnected && (this.#isCurrent || this.#waitsForTurn(module))) return;
     if (this.#inputs !== this.#drawnFrom) this.#changedText = undefined;
     this.#failure = undefined;
     this.#drawnFrom = this.#inputs;
@@ -166,12 +171,19 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
   }
 
   // An element without a poster keeps about a figure's height free until its turn.
-  #waitsForTurn(): boolean {
+  #waitsForTurn(module: Module): boolean {
     if (this.#mayStart || isEager(this) || this.#authorText === "") return false;
     if (!this.#card.hasChildNodes()) this.#card.append(make("div"));
     this.#stopWaiting ??= inTurn(this, this.#start);
+    this.#module = module;
     return true;
   }
+
+  readonly #showStill = (): void => {
+    if (this.#mayStart) return;
+    const parts = this.#module?.still_figure(this, this.#pasted.inside(this.#authorText), this.#isChinese, STILL_WIDTH);
+    if (parts) this.#card.replaceChildren(stillFigure(parts));
+  };
 
   readonly #start = (): void => {
     this.#mayStart = true;

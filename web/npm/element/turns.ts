@@ -12,7 +12,6 @@ export function inTurn(element: Element, start: () => void): () => void {
   waiting.set(element, start);
   if (!isScheduled) setTimeout(startNearest);
   isScheduled = true;
-  addEventListener("beforeprint", startAll);
   return () => waiting.delete(element);
 }
 
@@ -21,16 +20,9 @@ function startNearest(): void {
   const [nearest, next] = figures.sort((one, other) => one.distance - other.distance);
   isScheduled = next !== undefined;
   if (next) setTimeout(startNearest, next.distance < innerHeight ? 0 : PAUSE_BEFORE_FAR);
-  if (nearest) start(nearest.element);
-}
-
-function startAll(): void {
-  for (const element of waiting.keys()) start(element);
-}
-
-function start(element: Element): void {
-  waiting.get(element)?.();
-  waiting.delete(element);
+  if (!nearest) return;
+  waiting.get(nearest.element)?.();
+  waiting.delete(nearest.element);
 }
 
 // In pixels from the screen. A hidden element has no box, and comes last.

@@ -299,7 +299,7 @@ test("ten share one module, also with the script twice and beside embed.js", asy
   assert.ok(await tab.evaluate(() => customElements.get("fencelab-figure") !== undefined));
 });
 
-test("of many figures, the nearest start first, each in a task of its own, and all before printing", async (context) => {
+test("of many figures, the nearest start first, each in a task of its own, and all are on paper", async (context) => {
   const record = `<script>
     started = [];
     addEventListener("fencelab-ready", ({ target }) => {
@@ -316,9 +316,8 @@ test("of many figures, the nearest start first, each in a task of its own, and a
   const started = await tab.evaluate("started");
   assert.ok(started[0].drawn < 5 && started.findIndex(({ id }) => id === "f29") < 25, JSON.stringify(started));
 
-  const drawnForPrint = await tab.evaluate(async () => {
+  const drawnForPrint = await tab.evaluate(() => {
     dispatchEvent(new Event("beforeprint"));
-    await new Promise((resolve) => setTimeout(resolve));
     return [...document.querySelectorAll("fencelab-timeline")].filter((all) => all.shadowRoot.querySelector("svg"))
       .length;
   });

@@ -1,5 +1,7 @@
 //! What scripts call for `<fencelab-timeline>`, and to read a code block. The quiz's module has this file too.
 
+use fencelab::wording::Lang;
+use fencelab_diagram::{controls::element_setup, svg::Poster};
 use fencelab_playground::Island;
 use fencelab_quiz::{
     Mistake,
@@ -21,6 +23,21 @@ pub fn mount_element(
     width: f64,
 ) -> Result<Island, JsValue> {
     fencelab_playground::mount_element(root, host, text, now, is_chinese, width)
+}
+
+/// The title, the author's question, the outcome and the SVG of a figure, or nothing if it has a mistake. Unlike
+/// [`mount_element`], this doesn't wait for Yew, and a browser that prints doesn't wait either.
+#[wasm_bindgen]
+pub fn still_figure(
+    host: &Element,
+    text: &str,
+    is_chinese: bool,
+    width: u32,
+) -> Option<Vec<String>> {
+    let lang = if is_chinese { Lang::Zh } else { Lang::En };
+    let setup = element_setup(text, &|name| host.get_attribute(name), lang).ok()?;
+    let Poster { title, authors_task, outcome, svg, .. } = Poster::new(text, setup, lang, width);
+    Some(vec![title.unwrap_or_default(), authors_task.unwrap_or_default(), outcome.concat(), svg])
 }
 
 /// Reads a block whose first line has this `info`. Returns `null` if it isn't ours. `source` has its fences too, or is
