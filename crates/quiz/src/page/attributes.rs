@@ -77,6 +77,14 @@ fn checked_value(name: &str, value: Option<&str>) -> Result<String, Words> {
         );
     };
 
+    let swallowed = OF_QUIZ.iter().find(|other| value.contains(&format!("{other}=")));
+    if let Some(other) = swallowed.filter(|_| OF_QUIZ.contains(&name)) {
+        return Err(bilingual!(
+            zh: "`{other}`成了`{name}`的值的一部分：请在它前面加一个空格",
+            en: "`{other}` has become a part of the value of `{name}`: put a space in front of it",
+        ));
+    }
+
     let choices: &[&str] = match name {
         "attempts" => &["first", "best"],
         "theme" => &["light", "dark"],
