@@ -1,0 +1,52 @@
+//! Checks the timeline of a figure's block.
+
+use crate::mistake::{Mistake, MistakeKind};
+use fencelab::{
+    program::{Document, is_program},
+    say,
+    timeline::{Diagnostic, Severity},
+    wording::{self, Lang},
+};
+use fencelab_lesson::Words;
+
+/// Returns the mistakes, and adds the warnings. Their lines count from the fence.
+pub fn check(text: &str, fence_line: usize, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
+    // The figure's setup refuses a program as a whole, so its single lines don't matter.
+    if is_program(text) {
+        return Vec::new();
+    }
+    // With the page's lines above it left empty, a message that names another line counts as the page does.
+    let document = Document::of_timeline(&("\n".repeat(fence_line) + text));
+    let line_in_block = |line: u32| (line as usize + 1).saturating_sub(fence_line);
+
+    let mut mistakes = Vec::new();
+    for found in &document.diagnostics {
+        let mistake = Mistake::new(line_in_block(found.line), Words::of(|lang| told(found, lang)));
+        match found.severity {
+            Severity::Error => mistakes.push(mistake),
+            Severity::Warning => warnings.push(mistake),
+        }
+    }
+    if !mistakes.is_empty() {
+        return mistakes;
+    }
+
+    // A figure may well show a goal being missed, so only a false expectation is a mistake.
+    let timeline = &document.parsed.timeline;
+    let run = fencelab::run(timeline);
+    let unmet = run.unmet_expectations().map(|unmet| Mistake {
+        line: line_in_block(unmet.line),
+        message: Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang)),
+        kind: MistakeKind::Unproved,
+    });
+    unmet.collect()
+}
+
+fn told(found: &Diagnostic, lang: Lang) -> String {
+    let message = found.message(lang);
+    let help = found.help(lang);
+    match found.fix_label(lang) {
+        Some(fix) => say!(lang, zh: "{message}\n{fix}？\n{help}", en: "{message}\n{fix}?\n{help}"),
+        None => format!("{message}\n{help}"),
+    }
+}
