@@ -104,7 +104,7 @@ fn answer(
     let findings = |marks: Marks| -> Vec<Finding> {
         let text =
             |mark| example(mark).map_or_else(|| with_goal(own, run), |shown| shown.text.clone());
-        let marks = each(marks & first_mark).chain(each(marks & all & !first_mark));
+        let marks = each(marks & all & first_mark).chain(each(marks & all & !first_mark));
         marks.map(|mark| finding(mark, text(mark))).collect()
     };
     let needs_attention = marks::HARM | marks::WAITING;
@@ -149,7 +149,6 @@ fn answer(
     let unconfirmed = found.unconfirmed & decisive & !first_mark | unlisted;
     let is_own_harm_slow = own_marks & decisive == 0 || harms_by_being_slow(run);
     let shows_failure = answer == Answer::Broken || reason == Some(Reason::Starved);
-    let adds_faults = explorer.options.faults > 0;
     Report {
         answer,
         reason,
@@ -173,7 +172,7 @@ fn answer(
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
         cast: scenario.timeline.cast.clone(),
-        risks: explorer.stake.map(|_| risks(scenario, run, adds_faults)).unwrap_or_default(),
+        risks: explorer.stake.map(|_| risks(&world, run)).unwrap_or_default(),
         slip: subject.slip.clone().filter(|_| reason == slip),
         ignored_denial: first.ignored_denial,
         foreign_release: foreign_release(run, found.searched.marks),

@@ -2,6 +2,7 @@
 
 use super::{
     answer::Problem,
+    model::World,
     scenario::{Scenario, Step},
 };
 use crate::{
@@ -26,11 +27,15 @@ pub struct Risks {
     pub impossible_goal: Option<u32>,
     /// The line of a read that changes nothing about what its worker does, from 0.
     pub unused_read: Option<u32>,
+    /// A client that writes, but whose writes no order has accepted.
+    pub rejected_writer: Option<ClientId>,
 }
 
-/// `run` is the text's own. `adds_faults` says whether the search may lose any write, or its answer.
-pub(super) fn risks(scenario: &Scenario, run: &Run, adds_faults: bool) -> Risks {
-    let work = Work::of(scenario, run, adds_faults);
+/// The world has been searched. `run` is the text's own.
+pub(super) fn risks(world: &World, run: &Run) -> Risks {
+    let scenario = world.rules.scenario;
+    let work = Work::of(scenario, run, world.rules.options.faults > 0);
+    let mut writers = work.writes.iter().filter(|sent| !sent.travel.lost).map(|sent| sent.client);
     let goals = &scenario.timeline.goals;
     let properties = Property::ALL.into_iter().map(Problem::Property);
     let all = properties.chain((0..goals.len()).map(Problem::Goal));
@@ -38,6 +43,7 @@ pub(super) fn risks(scenario: &Scenario, run: &Run, adds_faults: bool) -> Risks 
     Risks {
         problems: all.filter(|problem| work.risks(*problem)).collect(),
         impossible_goal: goals.iter().find(|goal| !work.may_meet(goal)).map(|goal| goal.line),
+        rejected_writer: writers.find(|client| !world.coverage.has_written(scenario, *client)),
         unused_read: scenario.scripts.iter().find_map(|script| unused_read(scenario, &script.code)),
     }
 }
@@ -54,6 +60,7 @@ struct Sent<'s> {
 /// What the clients of a text send, each in its own order.
 struct Work<'s> {
     scenario: &'s Scenario,
+    /// The search may lose any write, or its answer.
     adds_faults: bool,
     writes: Vec<Sent<'s>>,
     actions: Vec<(ClientId, &'s Action)>,

@@ -164,6 +164,13 @@ fn a_rule_of_style_is_only_a_warning() {
     }
 }
 
+fn assert_passes_without_a_warning(folder: &Path) {
+    let (code, out, _) = fencelab(&["check", path(folder), "--lang", "en"], "");
+    let (proved, others): (Vec<_>, Vec<_>) =
+        out.lines().partition(|line| line.contains("): proof of the "));
+    assert!(code == Some(0) && !proved.is_empty() && others.len() == 1, "{out}");
+}
+
 #[test]
 fn a_copy_of_our_lesson_overwrites_nothing() {
     let folder = folder("copy");
@@ -176,8 +183,7 @@ fn a_copy_of_our_lesson_overwrites_nothing() {
     assert!(fs::read_to_string(helper).expect("it is there").contains("# mine"));
     let (code, _, err) = new("3");
     assert!(code == Some(2) && err.contains("there already"), "{err}");
-    let (code, out, _) = fencelab(&["check", path(&folder)], "");
-    assert!(code == Some(0) && out.lines().count() == 1, "{out}");
+    assert_passes_without_a_warning(&folder);
 }
 
 #[test]
@@ -195,8 +201,7 @@ fn a_copy_of_our_class_passes_the_check_and_says_where_its_slides_are() {
     let folder = folder("class");
     let (code, out, err) = fencelab(&["new", path(&folder), "--from", "teach", "--lang", "en"], "");
     assert!(code == Some(0) && out.contains("slides"), "{out}{err}");
-    let (code, out, _) = fencelab(&["check", path(&folder)], "");
-    assert!(code == Some(0) && out.lines().count() == 1, "{out}");
+    assert_passes_without_a_warning(&folder);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use super::moves::{Kind, Move};
 use crate::{
     explore::scenario::Scenario,
+    ids::ClientId,
     sim::{Event, EventKind},
 };
 
@@ -10,7 +11,8 @@ use crate::{
 pub(crate) struct Coverage {
     /// The lines of the text that some order has run.
     reached: Vec<u32>,
-    has_accepted_write: bool,
+    /// The clients of which some order has accepted a write.
+    writers: Vec<ClientId>,
 }
 
 impl Coverage {
@@ -20,14 +22,19 @@ impl Coverage {
         {
             self.reached.push(scenario.steps[step].line);
         }
-        let is_accepted = |event: &Event| matches!(event.kind, EventKind::WriteAccepted { .. });
-        self.has_accepted_write |= events.iter().any(is_accepted);
+        for event in events {
+            if let EventKind::WriteAccepted { request } = event.kind
+                && !self.writers.contains(&request.client)
+            {
+                self.writers.push(request.client);
+            }
+        }
     }
 
     /// Whether it has everything that the other one has.
     pub(crate) fn includes(&self, other: &Self) -> bool {
         other.reached.iter().all(|line| self.has_reached(*line))
-            && (self.has_accepted_write || !other.has_accepted_write)
+            && other.writers.iter().all(|writer| self.writers.contains(writer))
     }
 
     pub(super) fn has_reached(&self, line: u32) -> bool {
@@ -68,6 +75,14 @@ impl Coverage {
     }
 
     pub(crate) fn accepts_no_write(&self, scenario: &Scenario) -> bool {
-        !self.has_accepted_write && scenario.steps.iter().any(|step| step.write().is_some())
+        self.writers.is_empty() && scenario.steps.iter().any(|step| step.write().is_some())
+    }
+
+    /// Whether some order has accepted a write of this client, or of one that does the same.
+    pub(crate) fn has_written(&self, scenario: &Scenario, client: ClientId) -> bool {
+        let first_twin = |client: ClientId| {
+            std::iter::successors(Some(client.index()), |own| scenario.scripts[*own].twin).last()
+        };
+        self.writers.iter().any(|writer| first_twin(*writer) == first_twin(client))
     }
 }

@@ -5,7 +5,7 @@ use super::{
     lease::Leases,
     outcome::Outcome,
     program::{added_write, missing_work, result_stores, same_results},
-    step::Step,
+    step::{Step, What},
     trouble::{Troubles, dropped_trouble},
 };
 use crate::text::Words;
@@ -60,6 +60,7 @@ impl FixRules<'_> {
         if let Some(why) = dropped_trouble(&before, &after, self.short_pauses, lang) {
             return Err(why);
         }
+        check_keys(&before, &after, lang)?;
         self.check_expiry(with, lang)?;
 
         let stake = (!self.needs_lock).then_some(Stake::Goals);
@@ -71,8 +72,8 @@ impl FixRules<'_> {
     fn check_work(&self, before: &[Step], after: &[Step], lang: Lang) -> Result<(), String> {
         if let Some(Step { text, .. }) = missing_work(before, after, Step::is_done_by) {
             return Err(say!(lang,
-                zh: "“{text}”被删掉或改动了：请保留它的值、存储、行和`from read`。",
-                en: "`{text}` was removed or changed: keep it, with its value, its store, its row and any `from read`."));
+                zh: "“{text}”被删掉或改动了：写入要保留它的值、存储、行和`from read`，任务要保留它的时长和名字。",
+                en: "`{text}` was removed or changed: a write keeps its value, its store, its row and any `from read`, and a job its length and its name."));
         }
         match added_write(before, after, &self.without.parsed, Step::is_done_by) {
             Some(Step { text, .. }) => Err(say!(lang,
@@ -91,5 +92,16 @@ impl FixRules<'_> {
                 zh: "{why}如果这正是你的改法，请在它的局限（limit）里写明崩溃的后果。",
                 en: "{why} If you do mean such a lock, say in the fix's limit what a crash blocks.")
         })
+    }
+}
+
+/// A retry spoils even a run in turns, so that run couldn't show that one key swallows another worker's write.
+fn check_keys(before: &Troubles, after: &Troubles, lang: Lang) -> Result<(), String> {
+    let has_retry = before.steps.iter().any(|step| step.what == What::Retry);
+    match after.shared_key().filter(|_| has_retry && before.shared_key().is_none()) {
+        Some(key) => Err(say!(lang,
+            zh: "两个worker共用key“{key}”，只有一个的写入会生效。请各用各的key；如果它们本来就是同一个请求，请在原来的证明里也写上这个key。",
+            en: "Two workers share the key “{key}”, so only one of their writes takes effect. Give each its own or, if they are one request, give them this key in the claim's proof too.")),
+        None => Ok(()),
     }
 }

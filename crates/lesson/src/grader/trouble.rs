@@ -53,6 +53,19 @@ impl<'d> Troubles<'d> {
         LockKind::of(&self.timeline.locks[self.timeline.whole(lock).index()])
     }
 
+    /// The first key that two clients' writes share. A store that keeps keys applies only one of them.
+    pub fn shared_key(&self) -> Option<&str> {
+        let keyed = || {
+            self.timeline.lines.iter().filter_map(|line| match &line.statement {
+                Statement::Do(client, Action::Write(write)) => Some((*client, write.key?)),
+                _ => None,
+            })
+        };
+        let (_, key) = keyed()
+            .find(|(client, key)| keyed().any(|other| other.0 != *client && other.1 == *key))?;
+        Some(&self.timeline.cast.keys[key.index()])
+    }
+
     fn count(&self, subject: &str, is_counted: fn(&What) -> bool) -> usize {
         self.steps.iter().filter(|step| step.subject == subject && is_counted(&step.what)).count()
     }
@@ -214,8 +227,8 @@ fn dropped_lock_fault(given: &Troubles, own: &Troubles, lang: Lang) -> Option<St
                 String::new()
             };
             return Some(say!(lang,
-                zh: "原来有“{text}”，所以请{in_a_program}加上`{line}`。",
-                en: "The claim has `{text}`, so {in_a_program}add `{line}`."));
+                zh: "原来的“{text}”在这里没有对应的故障：请{in_a_program}加一行`{line}`。",
+                en: "Nothing here stands for the claim's `{text}`: {in_a_program}add a line `{line}`."));
         };
         unmatched.remove(place);
     }

@@ -3,6 +3,7 @@
 use super::{
     claim::{ClaimProofs, FixProofs, Proof},
     picture::{picture_of_claim, picture_of_fix},
+    promise::Promise,
     trial::{Trial, flaw_of_diagnostic, with_order},
     verdict::{Flaw, Part, Refusal, Spot, Verdict},
 };
@@ -108,7 +109,16 @@ impl<'a> Prover<'a> {
     pub fn prove(&mut self, claim: &ClaimProofs) -> Result<ProvedClaim, Refusal> {
         let proof = &claim.proof;
         let tried = self.try_claim(proof).map_err(|flaw| flaw.of(Part::Claim))?;
-        let Words { zh, en } = sentence_of_key(claim.is_true, tried.verdict(None))?;
+        let Words { mut zh, mut en } = sentence_of_key(claim.is_true, tried.verdict(None))?;
+        // That may be the point, as with a job that runs twice. Or else the goal has the wrong value.
+        let in_turns = tried
+            .trial()
+            .filter(|trial| !claim.is_true && !trial.report.goals.is_empty())
+            .and_then(Trial::in_turns);
+        if in_turns.is_some_and(|timeline| Promise::of(proof).is_broken_by(&timeline)) {
+            zh += "即使轮流执行也会这样，和并发无关。";
+            en += " That happens even when the workers take turns, so it takes no race.";
+        }
         let mut proved = ProvedClaim {
             sentences: vec![bilingual!(zh: "答案的依据：{zh}", en: "proof of the key: {en}")],
             picture: tried.trial().map(|trial| picture_of_claim(proof, trial)),
@@ -162,8 +172,8 @@ impl<'a> Prover<'a> {
         let holds = match fixed.verdict(Some(unfixed)) {
             Verdict::Fails { harm: Words { zh, en }, order } => {
                 let message = bilingual!(
-                    zh: "改过以后，仍有一种顺序会出问题。{zh}",
-                    en: "with this fix, an order still goes wrong. {en}",
+                    zh: "这个改法不够。{zh}",
+                    en: "this fix isn't enough. {en}",
                 );
                 return refused(Part::Fix, with_order(&message, &order));
             }

@@ -2,10 +2,11 @@
 
 use super::verdict::{Flaw, Spot, Verdict};
 use fencelab::{
-    explore::{Answer, Problem, Report, game::Stake},
+    explore::{Answer, Problem, Report, game::Stake, program_of},
     pick,
     program::Document,
-    timeline::{Diagnostic, ast::Property},
+    sim::EventKind,
+    timeline::{Diagnostic, ast::Property, parse},
     wording,
 };
 use fencelab_lesson::{Words, bilingual};
@@ -33,13 +34,13 @@ impl Trial {
     pub(super) fn verdict(&self, unfixed: Option<&Self>) -> Verdict {
         let report = &self.report;
         if let Some(first) = report.broken.first() {
-            let harm = Words::of(|lang| wording::report::short_answer(report, lang));
+            let harm = Words::of(|lang| wording::report::long_answer(report, lang));
             return Verdict::Fails { harm, order: Words::alike(&first.text) };
         }
 
         let ruled_out: Vec<Problem> =
             report.risks.problems.iter().copied().filter(|risk| self.denies(*risk)).collect();
-        let flaw = self.idle_part().or_else(|| match unfixed {
+        let flaw = self.idle_part(unfixed).or_else(|| match unfixed {
             Some(unfixed) => self.flaw_of_fix(unfixed),
             None => self.flaw_of_claim(&ruled_out),
         });
@@ -94,8 +95,20 @@ impl Trial {
             return Some(Flaw::unproved(
                 Spot::Line(line + 1),
                 bilingual!(
-                    zh: "不管哪些写入生效，都达不到这个目标，所以它会让任何说法出错：请检查它的值，以及存储的初始值",
-                    en: "no choice of the writes meets this goal, so it would make any claim wrong: check its value, and what the store holds at the start",
+                    zh: "不管哪些写入生效，都达不到这个目标，所以它会把任何说法都判为错：请检查它的值，以及存储的初始值",
+                    en: "this goal is missed whichever writes take effect, so it would make any claim wrong: check its value, and what the store holds at the start",
+                ),
+            ));
+        }
+        if self.stake == Stake::Goals
+            && !self.report.goals.is_empty()
+            && self.rejects_all_in_turns()
+        {
+            return Some(Flaw::unproved(
+                Spot::Whole,
+                bilingual!(
+                    zh: "即使轮流执行，也没有任何写入被接受：请检查存储的条件和初始值。如果要说明的正是这一点，请把目标换成`property=rightful-holder-refused`",
+                    en: "no write is ever accepted, even when the workers take turns: check what the store accepts, and what it holds at the start. If that's your point, use `property=rightful-holder-refused` instead of a goal",
                 ),
             ));
         }
@@ -105,9 +118,37 @@ impl Trial {
         )))
     }
 
+    /// Whether the text is broken, and its stores reject every write even if nobody gets in another's way.
+    fn rejects_all_in_turns(&self) -> bool {
+        let Some(in_turns) = self.in_turns().filter(|_| self.report.answer == Answer::Broken)
+        else {
+            return false;
+        };
+        let events = fencelab::run(&parse(&in_turns).timeline).events;
+        events.iter().any(|event| matches!(event.kind, EventKind::WriteRejected { .. }))
+            && !events.iter().any(|event| matches!(event.kind, EventKind::WriteAccepted { .. }))
+    }
+
+    /// The timeline in which its workers run one after the other, without a timeline's pauses and faults.
+    pub(super) fn in_turns(&self) -> Option<String> {
+        match &self.document.program {
+            Some(program) => Some(program.in_turn()),
+            None => Some(program_of(&self.document.parsed)?.in_turn()),
+        }
+    }
+
     /// A part of the text that no order has put to the test.
-    fn idle_part(&self) -> Option<Flaw> {
+    fn idle_part(&self, unfixed: Option<&Self>) -> Option<Flaw> {
         let report = &self.report;
+        if let Some(open) = &report.open {
+            // A read is stale or not, whatever its client does next.
+            let stale_read = Problem::Property(Property::StaleReadServed);
+            let is_about_reads = unfixed.is_some_and(|unfixed| unfixed.harms().eq([stale_read]));
+            return (!is_about_reads).then(|| Flaw::unproved(Spot::Line(open.line + 1), bilingual!(
+                zh: "换个顺序，这一行会得到别的回答，时间线却没说客户端那时怎么做：请把证明改写成带`if`的程序（`worker A, B:`）",
+                en: "in another order, this line gets another answer, and the timeline doesn't say what its client does then: write the proof as a program (`worker A, B:`) with an `if`",
+            )));
+        }
         if report.answer != Answer::Safe {
             let Words { zh, en } = Words::of(|lang| wording::report::short_answer(report, lang));
             return Some(Flaw::unproved(
@@ -137,8 +178,8 @@ impl Trial {
         if let Some(harm) = self.report.harm.first() {
             let Words { zh, en } = Words::of(|lang| wording::report::finding(harm, lang));
             let message = bilingual!(
-                zh: "要证明的事成立，可这段证明会出别的问题，目标或`property`也许太弱了：请把同事说的话写全，或者删掉和它无关的步骤。{zh}",
-                en: "what is denied never happens, but the proof goes wrong in another way, so its goals or its `property` may be too weak: state all that the colleague claims, or take out the steps that aren't about that. {en}",
+                zh: "目标或`property`成立，可这段证明会出别的问题：请把同事说的话写全，或者删掉和它无关的步骤。{zh}",
+                en: "the goals or the `property` hold, but the proof goes wrong in another way: make them say all that the colleague claims, or take out the steps that aren't about that. {en}",
             );
             return Some(Flaw::unproved(
                 Spot::Whole,
@@ -153,6 +194,16 @@ impl Trial {
                 _ => goal,
             };
             return Some(nothing_to_break(named));
+        }
+        if let Some(writer) = self.report.risks.rejected_writer {
+            let name = self.report.cast.client(writer);
+            return Some(Flaw::unproved(
+                Spot::Whole,
+                bilingual!(
+                    zh: "不管什么顺序，{name}的写入都不会被接受，所以它妨碍不了谁：请检查它的写入，以及存储的条件",
+                    en: "no order accepts a write of {name}, so that worker gets in nobody's way: check its writes, and what the store accepts",
+                ),
+            ));
         }
         self.report.risks.unused_read.map(|line| Flaw::unproved(Spot::Line(line + 1), bilingual!(
             zh: "读到的值没有用到，所以它过时了也看不出来：请在用它算出的写入后面加上`from read`，或者用`if value …`判断它，或者删掉这一行",
@@ -252,6 +303,8 @@ pub(super) fn with_order(message: &Words, order: &Words) -> Words {
 
 /// A text's error or warning. Either is a mistake in a proof.
 pub(super) fn flaw_of_diagnostic(found: &Diagnostic) -> Flaw {
-    let message = Words::of(|lang| format!("{}: {}", found.message(lang), found.help(lang)));
+    let message = Words::of(|lang| {
+        [found.message(lang), found.help(lang)].join(pick!(lang, zh: "：", en: ": "))
+    });
     Flaw::unreadable(Spot::Line(found.line + 1), message)
 }

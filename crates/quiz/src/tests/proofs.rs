@@ -47,7 +47,7 @@ fn a_refusal_names_the_key_the_proof_or_one_of_its_lines() {
     assert_mistake(
         &about("program", &format!("{COUNTER}finally Count = 20\n")),
         "= 20",
-        "no choice of the writes",
+        "whichever writes take effect",
     );
 }
 
@@ -123,7 +123,7 @@ fn a_fix_shows_a_late_write_although_its_proof_has_none() {
 fn a_fix_that_fails_or_is_incomplete_is_a_mistake() {
     let whole = readme().join("\n");
     for (piece, by, place, words) in [
-        ("token > seen", "any", "timeline fix", "an order still goes wrong"),
+        ("token > seen", "any", "timeline fix", "isn't enough"),
         ("timeline fix", "timeline fix property=oversold", "timeline fix", "holds without the fix"),
         ("timeline fix", "timeline fixed", "fixed", "`fixed` means nothing"),
         ("```timeline fix", "```timeline ", "timeline ", "one proof"),
@@ -143,7 +143,7 @@ fn a_fix_that_fails_or_is_incomplete_is_a_mistake() {
 #[test]
 fn a_block_beyond_a_limit_is_refused() {
     let choice = "# Q\n- [x] a\n- [ ] b\n";
-    let steps = "  acquire\n  read\n  write +1 from read\n  write +1\n  release\n".repeat(5);
+    let steps = "  acquire\n  read\n  write +1 from read\n  read\n  release\n".repeat(5);
     let large = format!("lock L\nstore S = 0\nworker A, B, C, D:\n{steps}always S >= 0\n");
     for (text, words) in [
         ("a".repeat(50_001), "50000 bytes"),

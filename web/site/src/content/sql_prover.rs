@@ -36,7 +36,7 @@ impl SqlProver for Scripts {
             let message = Words::of(|lang| wording::hint(hint, report.lock, lang));
             Flaw::unreadable(Spot::Line(hint.line().unwrap_or(1)), message)
         });
-        Ok(TriedScript { verdict: verdict(&report, proof), slip })
+        Ok(TriedScript { verdict: verdict(&report), slip })
     }
 
     fn has_same_promise(&self, with: &Proof, without: &Proof) -> bool {
@@ -70,7 +70,7 @@ fn is_slip(hint: &Hint) -> bool {
     )
 }
 
-fn verdict(report: &Report, proof: &Proof) -> Verdict {
+fn verdict(report: &Report) -> Verdict {
     let answer = Words::of(|lang| wording::answer(report, lang));
     let why_empty = match report.answer {
         Answer::Broken => {
@@ -89,10 +89,6 @@ fn verdict(report: &Report, proof: &Proof) -> Verdict {
         Answer::Safe if report.result_never_changes => bilingual!(
             zh: "这个脚本的结果始终不变，所以什么也没证明：请让-- result查出被修改的列",
             en: "this script's result never changes, so it proves nothing: let `-- result` select the columns that are written",
-        ),
-        Answer::Safe if report.workers.len() < 2 && proof.faults.is_empty() => bilingual!(
-            zh: "只有一个worker，没有谁会和它冲突，所以什么也没证明：请再加一个",
-            en: "a single worker has nobody to get in its way, so this proves nothing: add a second one",
         ),
         Answer::Safe => return Verdict::Holds(answer),
     };

@@ -39,7 +39,6 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("renewed.tl", timeline),
         ("stock.sql", STOCK.to_owned()),
         ("oversold.sql", STOCK.replace(" AND n >= 1", "")),
-        ("alone.sql", STOCK.replace("-- worker B\n", "")),
         ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
         ("counted.sql", STOCK.replace("UPDATE", "SELECT count(*) AS n FROM stock;\nUPDATE")),
         ("timeout.sql", STOCK.replace("-- never", "-- ends the job\n-- never")),
@@ -57,7 +56,7 @@ fn problems(name: &str, changes: &[(&str, &str)]) -> String {
 #[test]
 fn every_order_of_the_proof_decides_the_key() {
     for (file, is_true) in [("renewed.tl", false), ("stock.sql", true), ("oversold.sql", false)] {
-        let proof = format!("proof = '{file}'");
+        let proof = format!("proof = '{file}'\n");
         for (verdict, agrees) in [("\"yes\"", true), ("\"no\"", false)] {
             let found = problems("key", &[(PROOF, &proof), ("\"no\"", verdict)]);
             if agrees == is_true {
@@ -66,7 +65,7 @@ fn every_order_of_the_proof_decides_the_key() {
                 let error =
                     "lesson.toml:32 (just-renewed/late): the option that's marked as right says";
                 assert!(found.contains(error), "{proof}: {found}");
-                assert_eq!(found.contains("\n    A"), file == "oversold.sql", "its order: {found}");
+                assert_eq!(found.contains("\n    "), !is_true, "its order: {found}");
             }
         }
     }
@@ -76,7 +75,6 @@ fn every_order_of_the_proof_decides_the_key() {
 fn a_mistake_in_a_claim_is_named() {
     for (piece, by, error) in [
         (PROOF, "proof = 'counted.sql'", "neither finds harm nor rules it out"),
-        (PROOF, "proof = 'alone.sql'", "a single worker"),
         (PROOF, "proof = 'timeout.sql'", "timeout.sql:7: The comment on line 7 had no effect"),
         ("renewed.tl", "typo.tl", "typo.tl:2"),
         ("renewed.tl", "stock.sql", "take out `property`"),

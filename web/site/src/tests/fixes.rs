@@ -51,7 +51,7 @@ fn proofs(timeline: &str) -> Vec<(&'static str, String)> {
         ("price.sql", PRICE.to_owned()),
         ("raised-equal.sql", with_script(&format!("{raise}\n{}", FENCED.replace('<', "=")))),
         ("fenced.sql", with_script(FENCED)),
-        ("alone.sql", with_script(FENCED).replace("-- worker B: price = 95\n", "")),
+        ("renamed.sql", with_script(FENCED).replace("worker B", "worker C")),
         ("raised.sql", with_script(&format!("{raise}\n{FENCED} -- 0 rows is fine"))),
         ("twice.sql", with_script(&format!("{FENCED}\n{FENCED}"))),
         ("other.sql", with_script(FENCED).replace("SELECT id, price", "SELECT price")),
@@ -103,8 +103,7 @@ fn a_timeline_a_program_or_a_script_proves_a_fix() {
 
 #[test]
 fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
-    let breaks =
-        "lesson.toml:46 (just-renewed/fix/proof): with this fix, an order still goes wrong";
+    let breaks = "lesson.toml:46 (just-renewed/fix/proof): this fix isn't enough";
     let needless = "lesson.toml:47 (just-renewed/fix/without): this holds without the fix";
     let stops = "Even when they take turns,";
     for (with, without, error) in [
@@ -115,7 +114,7 @@ fn a_fix_that_fails_one_of_the_three_checks_is_an_error_with_its_line() {
         ("by-item.sql", "orders.sql", format!("{stops} a write of C is rejected")),
         ("twice.sql", "price.sql", format!("{stops} a write of A is rejected")),
         ("raised.sql", "price.sql", format!("{stops} `price` ends as “100” instead of “95”")),
-        ("alone.sql", "price.sql", "Worker B is missing".to_owned()),
+        ("renamed.sql", "price.sql", "Worker B is missing".to_owned()),
     ] {
         let found = problems("wrong-fix", &[(PROOF, &proved_by(with, without))]);
         assert!(found.contains(&error), "{with}: {found}");

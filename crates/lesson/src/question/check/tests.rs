@@ -159,7 +159,7 @@ fn a_prediction_needs_no_refutation_and_no_feedback() {
     item.explain = Words::default();
     assert_eq!(found(item.clone()), []);
     item.explain = Words::only(Lang::En, "because");
-    assert_eq!(found(item), [ProblemCode::MissingWords]);
+    assert_eq!(found(item), []);
 }
 
 #[test]
