@@ -142,7 +142,7 @@ pub struct OpenLine {
 
 /// A client is denied a lock, and goes on as if it had got it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct IgnoredDenial {
+pub struct IgnoredDenial {
     pub(crate) client: ClientId,
     /// The line of its request, from 0.
     pub(crate) line: u32,
@@ -229,7 +229,8 @@ pub struct Report {
     /// The slip that [`Self::reason`] is about.
     pub(crate) slip: Option<Slip>,
     /// The denial that a client ignores in the first example.
-    pub(crate) ignored_denial: Option<IgnoredDenial>,
+    #[doc(hidden)]
+    pub ignored_denial: Option<IgnoredDenial>,
     /// If some order has one.
     pub(crate) foreign_release: Option<ForeignRelease>,
     /// The locks that a crash leaves held for ever, if crashes were tried and no example decides the answer.

@@ -15,7 +15,7 @@ use crate::{
     },
 };
 
-/// The program in a text or, for a timeline, what its clients do without its pauses and faults. `None` if the text has
+/// The program in a text or, for a timeline, what its clients do without its pauses and faults, each waiting for its lock. `None` if the text has
 /// errors, or a program can't say that.
 ///
 /// ```
@@ -27,7 +27,12 @@ use crate::{
 /// ```
 #[must_use]
 pub fn program_of(parsed: &Parsed) -> Option<Program> {
-    let Subject { scenario, text, .. } = Subject::new(parsed)?;
+    let Subject { mut scenario, text, .. } = Subject::new(parsed)?;
+    // A client that the timeline's own order denies would never get its turn.
+    for step in &mut scenario.steps {
+        step.insists = step.acquires().is_some();
+        step.open = None;
+    }
     let text = if scenario.is_program { text } else { as_program(&scenario) };
     program::parse(&text).program().cloned()
 }

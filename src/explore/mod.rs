@@ -57,7 +57,7 @@ pub use report::report;
 
 #[doc(hidden)]
 pub use {
-    answer::{Bound, OpenLine},
+    answer::{Bound, IgnoredDenial, OpenLine},
     as_program::program_of,
     options::{Reductions, STATES_MAX},
     remedy::Remedy,

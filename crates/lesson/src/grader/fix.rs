@@ -5,8 +5,9 @@ use super::{
     lease::Leases,
     outcome::Outcome,
     program::{added_write, missing_work, result_stores, same_results},
+    proof_steps::ProofSteps,
     step::{Step, What},
-    trouble::{Troubles, dropped_trouble},
+    trouble::dropped_trouble,
 };
 use crate::text::Words;
 use fencelab::{
@@ -54,11 +55,14 @@ impl FixRules<'_> {
 
         let stores = result_stores(&given);
         keeps_scene(&self.without.parsed.timeline, &with.parsed.timeline, &stores, lang)?;
-        let before = Troubles::of(self.without, &stores);
-        let after = Troubles::of(with, &stores);
+        let before = ProofSteps::of(self.without, &stores);
+        let after = ProofSteps::of(with, &stores);
         self.check_work(&before.steps, &after.steps, lang)?;
         if let Some(why) = dropped_trouble(&before, &after, self.short_pauses, lang) {
             return Err(why);
+        }
+        if let Some(Step { text, .. }) = before.work_done_less_by(&after) {
+            return Err(say!(lang, zh: "“{text}”少做了一次。", en: "`{text}` is done less often."));
         }
         check_keys(&before, &after, lang)?;
         self.check_expiry(with, lang)?;
@@ -96,7 +100,7 @@ impl FixRules<'_> {
 }
 
 /// A retry spoils even a run in turns, so that run couldn't show that one key swallows another worker's write.
-fn check_keys(before: &Troubles, after: &Troubles, lang: Lang) -> Result<(), String> {
+fn check_keys(before: &ProofSteps, after: &ProofSteps, lang: Lang) -> Result<(), String> {
     let has_retry = before.steps.iter().any(|step| step.what == What::Retry);
     match after.shared_key().filter(|_| has_retry && before.shared_key().is_none()) {
         Some(key) => Err(say!(lang,

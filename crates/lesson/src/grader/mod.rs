@@ -11,6 +11,7 @@ mod objection;
 pub(crate) mod orders;
 mod outcome;
 mod program;
+mod proof_steps;
 mod step;
 pub(crate) mod story;
 mod takeover;

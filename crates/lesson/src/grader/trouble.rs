@@ -1,81 +1,17 @@
 //! Finds the fault that a fix has left out. Any fix would hold without the fault that its claim fails by.
 
 use super::{
-    program::all_steps,
-    step::{Mishaps, Step, What, steps},
+    proof_steps::ProofSteps,
+    step::{Mishaps, Step, What},
 };
 use fencelab::{
     ids::LockId,
-    program::Document,
     say,
     time::Ms,
-    timeline::ast::{Action, AskKind, LockFault, LockSpec, Statement, StoreFault, Timeline},
+    timeline::ast::{Action, LockFault, Statement, StoreFault, Timeline},
     token::TokenSource,
     wording::Lang,
 };
-
-/// The steps of a timeline or a program, in the order in which they start.
-pub struct Troubles<'d> {
-    pub steps: Vec<Step>,
-    timeline: &'d Timeline,
-    is_program: bool,
-}
-
-impl<'d> Troubles<'d> {
-    /// Of its writes and reads, only those count that reach one of these stores.
-    pub fn of(document: &'d Document, stores: &[String]) -> Self {
-        if let Some(program) = &document.program {
-            let timeline = &program.statements().timeline;
-            return Self { steps: all_steps(program, stores), timeline, is_program: true };
-        }
-        let timeline = &document.parsed.timeline;
-        let starts = fencelab::run(timeline).starts;
-        let mut steps = steps(&document.parsed, stores);
-        steps.sort_by_key(|step| starts.get(step.line).copied().unwrap_or(Ms::MAX));
-        Self { steps, timeline, is_program: false }
-    }
-
-    fn statement(&self, step: &Step) -> &Statement {
-        &self.timeline.lines[step.line].statement
-    }
-
-    /// The locks that somebody asks for. The faults of any other would hit nobody.
-    fn used_locks(&self) -> impl Iterator<Item = LockId> {
-        self.timeline.lines.iter().filter_map(|line| match line.statement {
-            Statement::Do(_, Action::Ask(ask)) if ask.kind == AskKind::Acquire => {
-                Some(self.timeline.whole(ask.lock))
-            }
-            _ => None,
-        })
-    }
-
-    fn kind_of(&self, lock: LockId) -> LockKind {
-        LockKind::of(&self.timeline.locks[self.timeline.whole(lock).index()])
-    }
-
-    /// The first key that two clients' writes share. A store that keeps keys applies only one of them.
-    pub fn shared_key(&self) -> Option<&str> {
-        let keyed = || {
-            self.timeline.lines.iter().filter_map(|line| match &line.statement {
-                Statement::Do(client, Action::Write(write)) => Some((*client, write.key?)),
-                _ => None,
-            })
-        };
-        let (_, key) = keyed()
-            .find(|(client, key)| keyed().any(|other| other.0 != *client && other.1 == *key))?;
-        Some(&self.timeline.cast.keys[key.index()])
-    }
-
-    fn count(&self, subject: &str, is_counted: fn(&What) -> bool) -> usize {
-        self.steps.iter().filter(|step| step.subject == subject && is_counted(&step.what)).count()
-    }
-
-    /// How many of these things a client has started before its step.
-    fn count_before(&self, step: &Step, is_counted: fn(&What) -> bool) -> usize {
-        let earlier = self.steps.iter().take_while(|other| !std::ptr::eq(*other, step));
-        earlier.filter(|other| other.subject == step.subject && is_counted(&other.what)).count()
-    }
-}
 
 /// How a lock service keeps its grants, which decides how it fails.
 #[derive(Clone, Copy, PartialEq)]
@@ -87,7 +23,8 @@ enum LockKind {
 }
 
 impl LockKind {
-    fn of(lock: &LockSpec) -> Self {
+    fn of(lock: LockId, timeline: &Timeline) -> Self {
+        let lock = &timeline.locks[timeline.whole(lock).index()];
         match lock.tokens.value {
             _ if lock.nodes > 0 => Self::Nodes,
             TokenSource::Log(_) => Self::Consensus,
@@ -134,8 +71,8 @@ impl LockKind {
 
 /// Why the second text has less trouble than the first.
 pub fn dropped_trouble(
-    given: &Troubles,
-    own: &Troubles,
+    given: &ProofSteps,
+    own: &ProofSteps,
     short_pauses: bool,
     lang: Lang,
 ) -> Option<String> {
@@ -157,7 +94,7 @@ pub fn dropped_trouble(
 }
 
 /// Whether a step is trouble that the search wouldn't add, and that can still happen with the fix.
-fn has_to_stay(step: &Step, given: &Troubles, own: &Troubles, short_pauses: bool) -> bool {
+fn has_to_stay(step: &Step, given: &ProofSteps, own: &ProofSteps, short_pauses: bool) -> bool {
     let is_write = |what: &What| matches!(what, What::Write(_));
     match given.statement(step) {
         Statement::ClientFault(..) => true,
@@ -179,11 +116,11 @@ fn has_to_stay(step: &Step, given: &Troubles, own: &Troubles, short_pauses: bool
     }
 }
 
-fn mishaps_for(step: &Step, own: &Troubles) -> Mishaps {
+fn mishaps_for(step: &Step, own: &ProofSteps) -> Mishaps {
     if own.is_program { step.mishaps.without_delay() } else { step.mishaps }
 }
 
-fn is_kept_by(step: &Step, given: &Troubles, other: &Step, own: &Troubles) -> bool {
+fn is_kept_by(step: &Step, given: &ProofSteps, other: &Step, own: &ProofSteps) -> bool {
     if !step.is_done_by(other) || !mishaps_for(step, own).are_kept_by(other.mishaps) {
         return false;
     }
@@ -193,7 +130,7 @@ fn is_kept_by(step: &Step, given: &Troubles, other: &Step, own: &Troubles) -> bo
     // The search keeps each client's order, so a crash after the last write is another crash.
     let is_work = |what: &What| matches!(what, What::Write(_) | What::Job(..));
     let is_acquire = |what: &What| *what == What::Acquire;
-    let has_lock = |text: &Troubles, step| text.count_before(step, is_acquire) > 0;
+    let has_lock = |text: &ProofSteps, step| text.count_before(step, is_acquire) > 0;
     given.count_before(step, is_work) == own.count_before(other, is_work)
         && (has_lock(own, other)
             || !has_lock(given, step)
@@ -201,14 +138,14 @@ fn is_kept_by(step: &Step, given: &Troubles, other: &Step, own: &Troubles) -> bo
 }
 
 /// A fix may replace a lock by another kind, and its faults by that kind's. Without a lock, there's none to fail.
-fn dropped_lock_fault(given: &Troubles, own: &Troubles, lang: Lang) -> Option<String> {
+fn dropped_lock_fault(given: &ProofSteps, own: &ProofSteps, lang: Lang) -> Option<String> {
     let mut unmatched: Vec<_> = lock_faults(own).collect();
     for (step, lock, fault) in lock_faults(given) {
         let same_name =
             own.used_locks().find(|used| own.timeline.cast.lock(*used).raw() == step.subject);
         let successor = same_name.or_else(|| own.used_locks().next())?;
-        let kind = own.kind_of(successor);
-        let is_other_kind = kind != given.kind_of(lock);
+        let kind = LockKind::of(successor, own.timeline);
+        let is_other_kind = kind != LockKind::of(lock, given.timeline);
         let Some(wanted) = (if is_other_kind { kind.counterpart(fault) } else { Some(fault) })
         else {
             continue;
@@ -235,7 +172,7 @@ fn dropped_lock_fault(given: &Troubles, own: &Troubles, lang: Lang) -> Option<St
     None
 }
 
-fn lock_faults<'t>(text: &'t Troubles) -> impl Iterator<Item = (&'t Step, LockId, LockFault)> {
+fn lock_faults<'t>(text: &'t ProofSteps) -> impl Iterator<Item = (&'t Step, LockId, LockFault)> {
     text.steps.iter().filter_map(|step| match *text.statement(step) {
         Statement::LockFault(lock, fault, _) => Some((step, lock, fault)),
         _ => None,

@@ -34,7 +34,11 @@ impl Trial {
     pub(super) fn verdict(&self, unfixed: Option<&Self>) -> Verdict {
         let report = &self.report;
         if let Some(first) = report.broken.first() {
-            let harm = Words::of(|lang| wording::report::long_answer(report, lang));
+            let mut harm = Words::of(|lang| wording::report::long_answer(report, lang));
+            if unfixed.is_some() && report.ignored_denial.is_some() && !report.is_program {
+                harm.zh += "时间线里的客户端被拒绝以后照样会写：请改成`check then write`，或者等锁空出来再`acquire`。";
+                harm.en += " A timeline's client writes even then: make that a `check then write`, or let it `acquire` once the lock is free.";
+            }
             return Verdict::Fails { harm, order: Words::alike(&first.text) };
         }
 
@@ -141,12 +145,23 @@ impl Trial {
     fn idle_part(&self, unfixed: Option<&Self>) -> Option<Flaw> {
         let report = &self.report;
         if let Some(open) = &report.open {
-            // A read is stale or not, whatever its client does next.
-            let stale_read = Problem::Property(Property::StaleReadServed);
-            let is_about_reads = unfixed.is_some_and(|unfixed| unfixed.harms().eq([stale_read]));
-            return (!is_about_reads).then(|| Flaw::unproved(Spot::Line(open.line + 1), bilingual!(
-                zh: "换个顺序，这一行会得到别的回答，时间线却没说客户端那时怎么做：请把证明改写成带`if`的程序（`worker A, B:`）",
-                en: "in another order, this line gets another answer, and the timeline doesn't say what its client does then: write the proof as a program (`worker A, B:`) with an `if`",
+            // These happen or don't, whatever a client does after its answer.
+            let at_once = [
+                Property::StaleReadServed,
+                Property::TwoBelieveTheyHold,
+                Property::GrantOrderBroken,
+            ];
+            let is_decided = match (unfixed, self.stake) {
+                (Some(unfixed), _) => {
+                    unfixed.harms().all(|harm| at_once.map(Problem::Property).contains(&harm))
+                }
+                (None, stake) => {
+                    report.goals.is_empty() && at_once.map(Stake::Property).contains(&stake)
+                }
+            };
+            return (!is_decided).then(|| Flaw::unproved(Spot::Line(open.line + 1), bilingual!(
+                zh: "换个顺序，这一行会得到别的回答，时间线却没说客户端那时怎么做：请补上它的下一步，或者把证明改写成带`if`的程序（`worker A, B:`）",
+                en: "in another order, this line gets another answer, and the timeline doesn't say what its client does then: add its next step, or write the proof as a program (`worker A, B:`) with an `if`",
             )));
         }
         if report.answer != Answer::Safe {
