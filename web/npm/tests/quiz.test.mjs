@@ -41,7 +41,9 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     const warn = context.mock.method(console, "warn", () => {});
     const page = JSDOM.fragment(render(WRONG_KEY, { strict: false }));
     assert.match(page.querySelector("[role=note]").textContent, /^Line 10 of this quiz: .*says yes/);
-    assert.equal(page.querySelector("fencelab-quiz, pre"), null);
+    assert.equal(page.querySelector("fencelab-quiz, pre:not([role=note] pre)"), null);
+    assert.match(page.querySelector("[role=note] pre").textContent, /A pause/, "the failing order");
+    assert.doesNotMatch(page.textContent, /- \[ \]/);
     assert.match(warn.mock.calls[0].arguments[0], /^post\.md:15: .*says yes/);
 
     assert.throws(() => render(WRONG_KEY, { strict: true }), /post\.md:15: .*says yes/);
