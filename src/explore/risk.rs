@@ -12,8 +12,8 @@ use crate::{
     sim::EventKind,
     store::Policy,
     timeline::ast::{
-        Action, AskKind, ClientFault, Comparison, Goal, Job, Property, ReadHow, Statement, Travel,
-        Write,
+        Action, AskKind, ClientFault, Comparison, Goal, Job, Property, ReadHow, Statement,
+        TokenChoice, Travel, Write,
     },
 };
 use std::iter::successors;
@@ -140,12 +140,17 @@ impl<'s> Work<'s> {
             Property::EffectDoubled => races.any(|[one, other]| is_same_request(one, other)),
             Property::Oversold => races.any(|[one, _]| {
                 let Write { store, row, .. } = *one.write;
-                self.bounds(store, row).iter().any(|[lowest, _]| *lowest < 0)
+                // Only a store's own subtraction counts as overselling.
+                let subtracts =
+                    |write: &Write| write.adds && !write.from_read && write.value.number() < 0;
+                self.writes_to(store, row).any(subtracts)
+                    && self.bounds(store, row).iter().any(|[lowest, _]| *lowest < 0)
             }),
             Property::PartialEffect => races.any(|[one, _]| {
                 let place = |write: &Write| (write.store, write.row);
                 let mut others = self.writes.iter().map(|other| other.write);
                 one.write.task.is_some()
+                    && (self.checks(one.write) || self.adds_faults)
                     && others.any(|other| {
                         other.task == one.write.task && place(other) != place(one.write)
                     })
@@ -158,12 +163,20 @@ impl<'s> Work<'s> {
                 let mut others = self.writes.iter().filter(|sent| sent.client != *client);
                 others.any(|sent| self.reaches(sent.write, *store, *row))
             }),
-            Property::TokensRegressed
-            | Property::NonHolderWriteAccepted
-            | Property::RightfulHolderRefused => races.any(|race| self.shares_lock(race)),
-            Property::GrantOrderBroken | Property::TwoBelieveTheyHold => {
-                self.rivals_for_locks().next().is_some()
+            Property::NonHolderWriteAccepted => races.any(|race| self.shares_lock(race)),
+            Property::RightfulHolderRefused => {
+                races.any(|race| self.shares_lock(race) && self.checks(race[0].write))
             }
+            Property::TokensRegressed => races.any(|race| {
+                let has_token = |sent: &&Sent| {
+                    self.has_tokens(sent.write.lock) && sent.write.token != TokenChoice::Absent
+                };
+                self.shares_lock(race) && race.iter().all(has_token)
+            }),
+            Property::GrantOrderBroken => {
+                self.rivals_for_locks().any(|(_, lock)| self.has_tokens(lock))
+            }
+            Property::TwoBelieveTheyHold => self.rivals_for_locks().next().is_some(),
         }
     }
 
@@ -194,6 +207,17 @@ impl<'s> Work<'s> {
             self.scenario.timeline.whole(sent.write.lock) == lock
                 && self.acquires().any(|asked| asked == (sent.client, lock))
         })
+    }
+
+    /// Whether a store could reject this write.
+    fn checks(&self, write: &Write) -> bool {
+        let policy = |store: StoreId| self.scenario.timeline.stores[store.index()].policy.value;
+        write.min.is_some() || self.stores_passed(write).any(|store| policy(store) != Policy::Any)
+    }
+
+    /// A lock on several nodes has none.
+    fn has_tokens(&self, lock: LockId) -> bool {
+        self.scenario.timeline.locks.get(lock.index()).is_some_and(|lock| lock.nodes == 0)
     }
 
     fn acquires(&self) -> impl Iterator<Item = (ClientId, LockId)> {

@@ -16,6 +16,11 @@ export default function fencelab(md: MarkdownIt, options: FencelabMarkdownOption
   const renderCode = md.renderer.rules["fence"];
   if (!renderCode) throw new Error("fencelab/markdown-it: this renderer has no rule for code blocks");
 
+  // After a byte order mark, markdown-it would take a quiz in the first line for prose, and show its answers.
+  md.core.ruler.before("block", "fencelab-bom", (state) => {
+    state.src = state.src.replace(/^\uFEFF/, "");
+  });
+
   // Runs before other plugins take their words out of a block's first line.
   md.core.ruler.after("block", "fencelab", ({ tokens, src, env, inlineMode }) => {
     if (inlineMode) return;

@@ -50,6 +50,11 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     assert.throws(() => render(WRONG_KEY), /post\.md:15: .*says yes/);
   });
 
+  test(`${name}: a quiz right after a byte order mark is found`, () => {
+    const page = JSDOM.fragment(render("\uFEFF~~~fencelab-quiz\nWho?\n\n- [x] A\n- [ ] B\n~~~\n"));
+    assert.ok(page.querySelector("fencelab-quiz"));
+  });
+
   test(`${name}: an author's HTML stays text`, (context) => {
     context.mock.method(console, "warn", () => {});
     const page = JSDOM.fragment(render(HOSTILE));

@@ -11,7 +11,7 @@ use crate::limits::{BLOCK_STATES_MAX, EVENTS_MAX, PROOF_LINES_MAX, PROOF_STATES_
 use fencelab::{
     explore::{Answer, Explorer, Problem, STATES_MAX},
     program::Document,
-    timeline::ast::Property,
+    timeline::{Code, ast::Property},
     wording,
 };
 use fencelab_lesson::{Words, bilingual, grader::FixRules, level};
@@ -244,7 +244,10 @@ impl<'a> Prover<'a> {
             || bilingual!(zh: "{PROOF_LINES_MAX}行", en: "{PROOF_LINES_MAX} lines"),
         )?;
         let document = Document::parse(&proof.text);
-        if let Some(found) = document.errors().next().or(document.diagnostics.first()) {
+        // Lines may well be grouped by client, since the search tries every order.
+        let mut warnings =
+            document.diagnostics.iter().filter(|found| found.code() != Code::OutOfOrder);
+        if let Some(found) = document.errors().next().or(warnings.next()) {
             return Err(flaw_of_diagnostic(found));
         }
 
@@ -336,17 +339,17 @@ fn sentence_of_key(is_true: bool, verdict: Verdict) -> Result<Words, Refusal> {
         }
         (true, Verdict::Fails { harm: Words { zh, en }, order }) => {
             let message = bilingual!(
-                zh: "标为正确的选项说同事是对的，可证明有一种顺序会出问题：请改答案，或者改证明。{zh}",
+                zh: "标为正确的选项说同事是对的，但证明有一种顺序会出问题：请改答案，或者改证明。{zh}",
                 en: "the option that's marked as right says yes, but an order of the proof goes wrong: change the key or the proof. {en}",
             );
             with_order(&message, &order)
         }
         (false, Verdict::Holds(_)) => bilingual!(
-            zh: "标为正确的选项说同事错了，可证明在任何顺序下都不出问题：请改答案，或者改证明",
+            zh: "标为正确的选项说同事错了，但证明在任何顺序下都不出问题：请改答案，或者改证明",
             en: "the option that's marked as right says no, but no order of the proof goes wrong: change the key or the proof",
         ),
         (false, Verdict::Empty(Flaw { message: Words { zh, en }, .. })) => bilingual!(
-            zh: "标为正确的选项说同事错了，可证明没有找到这个问题：{zh}",
+            zh: "标为正确的选项说同事错了，但证明没有找到这个问题：{zh}",
             en: "the option that's marked as right says no, but no order of the proof has that harm: {en}",
         ),
     };

@@ -39,6 +39,13 @@ impl Trial {
                 harm.zh += "时间线里的客户端被拒绝以后照样会写：请改成`check then write`，或者等锁空出来再`acquire`。";
                 harm.en += " A timeline's client writes even then: make that a `check then write`, or let it `acquire` once the lock is free.";
             }
+            if report.needs_long_pause
+                && unfixed.is_some_and(|unfixed| !unfixed.report.needs_long_pause)
+            {
+                harm.zh += "如果你的故事里没有这样的暂停，请给原来的证明加上`short-pauses`。";
+                harm.en +=
+                    " If your story has no such pause, give the claim's proof `short-pauses`.";
+            }
             return Verdict::Fails { harm, order: Words::alike(&first.text) };
         }
 
@@ -256,8 +263,8 @@ impl Trial {
 /// Says what it takes to put this problem at risk or, for `None`, any harm.
 fn nothing_to_break(problem: Option<Problem>) -> Flaw {
     use Property::{
-        EffectDoubled, GrantOrderBroken, JobRanTwice, Oversold, PartialEffect, StaleReadServed,
-        TwoBelieveTheyHold,
+        EffectDoubled, GrantOrderBroken, JobRanTwice, Oversold, PartialEffect,
+        RightfulHolderRefused, StaleReadServed, TokensRegressed, TwoBelieveTheyHold,
     };
     let Words { zh, en } = match problem {
         None => bilingual!(
@@ -273,12 +280,12 @@ fn nothing_to_break(problem: Option<Problem>) -> Flaw {
             en: "a write that's repeated after `reply lost`, or two writes with one `key`",
         ),
         Some(Problem::Property(Oversold)) => bilingual!(
-            zh: "两个worker减同一行，而且加起来超过它的初始值",
-            en: "two workers that subtract more from one row than it holds",
+            zh: "两个worker让存储减同一行（不带`from read`），而且加起来超过它的初始值",
+            en: "two workers that have the store subtract more from one row than it holds, without `from read`",
         ),
         Some(Problem::Property(PartialEffect)) => bilingual!(
-            zh: "一个写两处的`task`，其中一处还有别的worker在写",
-            en: "a `task` that writes to two places, one of which another worker writes, too",
+            zh: "一个写两处的`task`，其中一处还有别的worker在写，而且可能拒绝写入",
+            en: "a `task` that writes to two places, one of which another worker writes too, and can reject a write",
         ),
         Some(Problem::Property(JobRanTwice)) => bilingual!(
             zh: "两个worker做同名的任务（`work 5s task daily`），或者在同一把锁下做任务",
@@ -288,7 +295,18 @@ fn nothing_to_break(problem: Option<Problem>) -> Flaw {
             zh: "一次`read from cache`，读的是另一个worker写的行",
             en: "a `read from cache` of a row that another worker writes",
         ),
-        Some(Problem::Property(GrantOrderBroken | TwoBelieveTheyHold)) => {
+        Some(Problem::Property(TokensRegressed)) => bilingual!(
+            zh: "两个worker带着同一把锁的令牌写同一行。多节点的锁没有令牌",
+            en: "two workers that write one row with the tokens of one lock. A lock on several nodes has no tokens",
+        ),
+        Some(Problem::Property(RightfulHolderRefused)) => bilingual!(
+            zh: "两个worker先申请同一把锁，再写同一行，而且存储会检查写入",
+            en: "two workers that acquire one lock, and then write one row of a store that checks them",
+        ),
+        Some(Problem::Property(GrantOrderBroken)) => {
+            bilingual!(zh: "两个worker申请同一把有令牌的锁", en: "two workers that acquire one lock that has tokens")
+        }
+        Some(Problem::Property(TwoBelieveTheyHold)) => {
             bilingual!(zh: "两个worker申请同一把锁", en: "two workers that acquire one lock")
         }
         Some(Problem::ForeignRelease) => {
