@@ -1,4 +1,4 @@
-CREATE TABLE redis (name text PRIMARY KEY, n bigint NOT NULL, expires int NOT NULL);
+CREATE TABLE redis (name varchar(20) PRIMARY KEY, n bigint NOT NULL, expires int NOT NULL);
 CREATE TABLE product (id int PRIMARY KEY, fence bigint NOT NULL);
 INSERT INTO redis VALUES ('counter', 40, 0), ('session', 1, 1);
 INSERT INTO product VALUES (7, 40);
