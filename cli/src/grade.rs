@@ -163,7 +163,7 @@ fn level_at(path: &Path) -> Option<Result<LevelExercise, Problem>> {
     if fencelab_site::is_level_file(path) && !path.ends_with("lesson.toml") {
         return Some(fencelab_site::level_exercise(path));
     }
-    if path.is_file() || path.join("lesson.toml").is_file() {
+    if path.is_file() || fencelab_site::is_lesson(path) {
         return None;
     }
     fencelab_site::course_level_exercise(&path.to_string_lossy())

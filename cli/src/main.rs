@@ -158,7 +158,7 @@ enum Command {
         #[command(flatten)]
         language: Language,
     },
-    /// Make a folder of lessons with a first one, whose comments explain the rest, or with a copy of one of
+    /// Make a folder of lessons with a first one, which is one Markdown file, or with a copy of one of
     /// Fencelab's own
     ///
     /// A lesson is Markdown with timelines and questions, in one language or in two. Exit status: 0, or 2

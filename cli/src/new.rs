@@ -1,4 +1,4 @@
-//! `new`: makes a folder of lessons with a first one, whose comments explain the format, or with a copy of one of ours.
+//! `new`: makes a folder of lessons with a first one, which is one Markdown file, or with a copy of one of ours.
 
 use crate::{Answer, check::list, files};
 use fencelab::wording::Lang;
@@ -8,36 +8,20 @@ use std::path::{Path, PathBuf};
 /// The folder of the first lesson.
 const FIRST: &str = "01-first";
 
-/// A file's name and text.
-type File = (&'static str, &'static str);
-
-const ZH: [File; 4] = [
-    ("lesson.toml", include_str!("../../web/site/template/zh/lesson.toml")),
-    ("zh.md", include_str!("../../web/site/template/zh/zh.md")),
-    ("late.tl", include_str!("../../web/site/template/zh/late.tl")),
-    ("checked.tl", include_str!("../../web/site/template/zh/checked.tl")),
-];
-
-const EN: [File; 4] = [
-    ("lesson.toml", include_str!("../../web/site/template/en/lesson.toml")),
-    ("en.md", include_str!("../../web/site/template/en/en.md")),
-    ("late.tl", include_str!("../../web/site/template/en/late.tl")),
-    ("checked.tl", include_str!("../../web/site/template/en/checked.tl")),
-];
-
 /// Makes the folder. Says what to do next.
 pub fn lessons(folder: &Path, lang: Lang) -> Answer {
-    let all = match lang {
-        Lang::Zh => ZH,
-        Lang::En => EN,
+    let text = match lang {
+        Lang::Zh => include_str!("../../web/site/template/zh.md"),
+        Lang::En => include_str!("../../web/site/template/en.md"),
     };
-    let all = all.map(|(name, text)| (Path::new(FIRST).join(name), text.to_owned()));
-    let first = files::name(&folder.join(FIRST));
+    let file = Path::new(FIRST).join(format!("{}.md", lang.as_tag()));
+    let first = files::name(&folder.join(&file));
     let made = match lang {
         Lang::Zh => format!("第一课在{first}里。"),
         Lang::En => format!("Your first lesson is in {first}. "),
     };
-    write(folder, FIRST, all, lang).map_or_else(Answer::failure, |()| next(&made, folder, lang))
+    write(folder, FIRST, [(file, text.to_owned())], lang)
+        .map_or_else(Answer::failure, |()| next(&made, folder, lang))
 }
 
 /// Adds a copy of one of our lessons to the folder. `only` is the language that was asked for.

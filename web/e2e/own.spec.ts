@@ -1,4 +1,4 @@
-// An author's site in one language: the first lesson of `fencelab new`, a copy of our second, and the lesson in `own/`.
+// An author's site in one language: the lesson in `tests/cases/toml-lesson/`, a copy of our second, and the lesson in `own/`.
 import { expect } from "@playwright/test";
 import { allFaults } from "./axe";
 import { test } from "./fixtures";

@@ -10,11 +10,15 @@ fn path(path: &Path) -> &str {
     path.to_str().expect("it is UTF-8")
 }
 
-/// A folder with the first lesson.
+/// A folder with a small lesson that has its figure and its quiz in TOML.
 fn lessons(name: &str) -> PathBuf {
     let folder = folder(name);
-    let (code, out, err) = fencelab(&["new", path(&folder)], "");
-    assert!(code == Some(0) && out.contains("fencelab") && out.contains(" serve "), "{out}{err}");
+    let first = folder.join("01-first");
+    fs::create_dir(&first).expect("made");
+    let case = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/cases/toml-lesson/en");
+    for file in fs::read_dir(case).expect("it is there").flatten() {
+        fs::copy(file.path(), first.join(file.file_name())).expect("copied");
+    }
     folder
 }
 
@@ -30,10 +34,18 @@ fn the_first_lesson_has_no_mistake_in_either_language() {
     for (lang, nothing) in [("zh", "没有发现错误"), ("en", "no mistakes found")] {
         let folder = folder(&format!("new-{lang}"));
         let folder = path(&folder);
-        assert_eq!(fencelab(&["new", folder, "--lang", lang], "").0, Some(0));
+        let (code, out, err) = fencelab(&["new", folder, "--lang", lang], "");
+        assert!(
+            code == Some(0) && out.contains("fencelab") && out.contains(" serve "),
+            "{out}{err}"
+        );
+        assert_eq!(fs::read_dir(Path::new(folder).join("01-first")).expect("made").count(), 1);
         let (code, out, err) = fencelab(&["check", folder, "--lang", lang], "");
         assert_eq!((code, err.as_str()), (Some(0), ""), "{out}");
-        assert!(out.contains(nothing), "{out}");
+        assert!(
+            out.contains(nothing) && !out.contains("warning") && !out.contains("警告"),
+            "{out}"
+        );
         let (code, _, err) = fencelab(&["new", folder, "--lang", "en"], "");
         assert!(code == Some(2) && err.contains("choose another folder"), "{err}");
     }
@@ -261,7 +273,7 @@ fn a_link_leads_to_nothing_outside() {
 }
 
 #[test]
-fn a_lesson_without_its_file_is_missed() {
+fn a_lesson_without_a_title_is_refused() {
     let folder = folder("unnamed");
     let lessons = folder.to_str().expect("it's text");
     assert_eq!(fencelab(&["new", lessons], "").0, Some(0));
@@ -269,7 +281,27 @@ fn a_lesson_without_its_file_is_missed() {
     fs::create_dir(&other).expect("made");
     fs::write(other.join("en.md"), "Text.\n").expect("written");
     let (code, out, err) = fencelab(&["check", lessons], "");
-    assert!(code != Some(0) && out.contains("02-other: "), "{out}{err}");
+    assert!(code != Some(0) && out.contains("en.md:1: this lesson has no title"), "{out}{err}");
+}
+
+#[test]
+fn the_first_lesson_takes_a_copy_beside_it_and_grades_its_exercise() {
+    let folder = folder("markdown-only");
+    assert_eq!(fencelab(&["new", path(&folder)], "").0, Some(0));
+    assert_eq!(fencelab(&["new", path(&folder), "--from", "03-token"], "").0, Some(0));
+    assert!(!folder.join("03-token/zh.md").exists(), "the copy has the folder's language");
+    let (code, out, _) = fencelab(&["check", path(&folder)], "");
+    assert!(code == Some(0) && !out.contains("warning"), "{out}");
+
+    let lesson = folder.join("01-first");
+    let prose = fs::read_to_string(lesson.join("en.md")).expect("it is there");
+    let (_, solution) = prose.split_once("```timeline solution\n").expect("an exercise");
+    let answer = folder.join("ana.tl");
+    fs::write(&answer, solution.split("```").next().unwrap_or_default()).expect("written");
+    for exercise in [lesson.join("01-first-q2"), lesson] {
+        let (code, out, err) = fencelab(&["grade", path(&exercise), path(&answer)], "");
+        assert_eq!(code, Some(0), "{out}{err}");
+    }
 }
 
 #[test]

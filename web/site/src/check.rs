@@ -30,7 +30,7 @@ mod words;
 use crate::{
     content::{
         book::{Author, Book},
-        borrow,
+        borrow, layout,
         lesson::Lesson,
         spot,
     },
@@ -102,6 +102,7 @@ fn own(book: &Book, folder: &Path, report: &mut Report) {
     for lesson in &book.lessons {
         placed::check(lesson, book, report);
     }
+    report.problems.extend(layout::left_out(folder, &book.root));
     comments::check(folder, book, report);
     answers(book, report);
     words::check(book, report);

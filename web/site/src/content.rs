@@ -18,6 +18,7 @@ pub mod exercise;
 pub mod facts;
 pub mod field;
 pub mod figure;
+pub mod figure_blocks;
 pub mod files;
 pub mod folder;
 pub mod groups;

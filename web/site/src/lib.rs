@@ -15,6 +15,7 @@ pub use content::{
     book::Author,
     copy::{LessonCopy, copy_lesson},
     exercise::exercise,
+    layout::is_lesson,
     level::{LevelExercise, check_level, course_level_exercise, is_level_file, level_exercise},
 };
 pub use output::{

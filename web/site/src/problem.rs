@@ -40,6 +40,12 @@ impl Problem {
         Self::new(Words::of(told))
     }
 
+    /// Puts these words in front of its message.
+    pub(crate) fn after(mut self, start: &Words) -> Self {
+        self.message = Words::of(|lang| start.to_lang(lang) + self.message.in_lang(lang));
+        self
+    }
+
     /// Adds the place, unless it's already known better.
     #[must_use]
     pub fn at(mut self, place: impl Display) -> Self {

@@ -7,9 +7,11 @@ mod claims;
 mod copies;
 mod covered;
 mod embeds;
+mod figure_blocks;
 mod fixes;
 mod manual;
 mod markdown;
+mod markdown_lessons;
 mod memory;
 mod notes;
 mod notices;
@@ -64,10 +66,11 @@ fn plan(author: Author) -> Plan {
     }
 }
 
-/// A scratch folder with the first lesson of `fencelab new`.
+/// A scratch folder with a small lesson that has its figure and its quiz in TOML.
 fn starter(name: &str, lang: &str) -> PathBuf {
     let folder = scratch(name);
-    let from = Path::new(env!("CARGO_MANIFEST_DIR")).join("template").join(lang);
+    let from =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/cases/toml-lesson").join(lang);
     copy(&from, &folder.join("lessons/01-first"));
     folder
 }

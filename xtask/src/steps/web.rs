@@ -192,13 +192,15 @@ fn command_with_bundle() -> Outcome<Command> {
     Ok(built("fencelab"))
 }
 
-/// Has the command turn its first lesson, a copy of one of ours and those in `web/e2e/own` into a site, as an author does.
+/// Has the command turn a lesson in TOML, a copy of one of ours and those in `web/e2e/own` into a site, as an author does.
 fn own_lessons() -> Outcome<PathBuf> {
     let folder = target().join("own");
     clear(&folder)?;
     let (lessons, site) = (folder.join("lessons"), folder.join("site"));
-    run(command_with_bundle()?.args(["new", "--lang", "en"]).arg(&lessons))?;
-    run(built("fencelab").args(["new", "--from", "02-timeline"]).arg(&lessons))?;
+    run(command_with_bundle()?
+        .args(["new", "--from", "02-timeline", "--lang", "en"])
+        .arg(&lessons))?;
+    run(program("cp").arg("-R").arg("tests/cases/toml-lesson/en").arg(lessons.join("01-first")))?;
     run(program("cp").arg("-R").arg("web/e2e/own/.").arg(&lessons))?;
     run(built("fencelab").arg("build").arg(&lessons).arg("--output").arg(&site))?;
     Ok(site)

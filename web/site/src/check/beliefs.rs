@@ -114,7 +114,7 @@ fn questions(belief: &Belief, place: &str, book: &Book, report: &mut Report) {
 fn options(item: &Question, page: &Lesson, book: &Book, report: &mut Report) {
     let figures: BTreeSet<_> = item.figures().into_iter().collect();
     for figure in figures.into_iter().filter(|figure| book.figure(figure).is_none()) {
-        report.problem(spot::of(&page.file, &item.id), no_figure(figure));
+        report.problem(page.place_of(&item.id), no_figure(figure));
     }
 
     let needs_beliefs = matches!(item.kind, Kind::Claim(_)) && !page.is_in_block(&item.id);
@@ -153,7 +153,7 @@ fn topics(book: &Book, report: &mut Report) {
             } else {
                 no_belief(&item.misconception)
             };
-            report.warning(spot::of(&lesson.file, &item.id), message);
+            report.warning(lesson.place_of(&item.id), message);
         }
     }
 }
@@ -168,7 +168,7 @@ fn order_of_lessons(book: &Book, report: &mut Report) {
             };
             if *taught_in > lesson.id {
                 report.problem(
-                    spot::of(&lesson.file, &item.id),
+                    lesson.place_of(&item.id),
                     bilingual!(
                         zh: "“{id}”要到{taught_in}才讲：换一个已经讲过的误区",
                         en: "`{id}` isn't taught until {taught_in}: name a misconception that has been",
@@ -183,7 +183,7 @@ fn order_of_lessons(book: &Book, report: &mut Report) {
             let mut retired = book.beliefs.iter().filter(|belief| belief.retired);
             if item.is_retired || retired.any(|belief| item.offers(&belief.id)) {
                 report.problem(
-                    spot::of(&lesson.file, &item.id),
+                    lesson.place_of(&item.id),
                     bilingual!(
                         zh: "这道题或它的误区已经停用：请从页面上拿掉",
                         en: "this question, or a belief in it, is retired: take it off the page",

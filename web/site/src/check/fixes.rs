@@ -139,7 +139,7 @@ impl CheckedFix<'_> {
 
     fn problem_of_timeline(&self, page: &Lesson, name: &str) -> Option<Problem> {
         let promise = Promise::of(&self.with);
-        let written = &page.timelines[name];
+        let (_, written) = page.timeline(name, self.book.langs[0])?;
         if !promise.applies_to(written) {
             return Some(self.at("figure", bilingual!(
                 zh: "proof的目标也要用在这张图上：两边的存储和行要同名",

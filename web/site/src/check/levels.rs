@@ -37,7 +37,7 @@ pub fn check(book: &Book, report: &mut Report) {
         let id = filed.question_id();
         for lesson in book.lessons.iter().filter(|it| it.items().any(|it| it.id == id)) {
             report.problem(
-                spot::of(&lesson.file, &id),
+                lesson.place_of(&id),
                 bilingual!(
                     zh: "关卡的成绩用了这个id：给题目换一个",
                     en: "a level's score has this id: choose another for the question",

@@ -23,8 +23,10 @@ pub fn check(book: &Book, report: &mut Report) {
         report
             .problems
             .extend(lesson.file.parent().into_iter().flat_map(|it| layout::strays(it, &book.root)));
-        let data = book.root.text(&lesson.file).unwrap_or_default();
-        report.problems.extend(toml_file::escapes(&lesson.file, &data));
+        if lesson.has_toml {
+            let data = book.root.text(&lesson.file).unwrap_or_default();
+            report.problems.extend(toml_file::escapes(&lesson.file, &data));
+        }
         report.problems.extend(lesson.embeds().err());
         for (key, ids) in
             [("former_levels", &lesson.former_levels), ("former_stars", &lesson.former_stars)]
@@ -36,12 +38,13 @@ pub fn check(book: &Book, report: &mut Report) {
             let prose = lesson.prose(lang);
             report.problems.extend(prose.problems.iter().cloned());
             for directive in prose.directives() {
-                let problem = resolve(directive, lesson, book).err();
+                let problem = resolve(directive, lesson, book, lang).err();
                 report.problems.extend(problem.map(|it| it.at(prose.place(directive.line))));
             }
+            let timelines = lesson.timelines_in(lang);
             for fact in prose.facts() {
                 report.counts.add("numbers from runs", 1);
-                let problem = facts::told(&fact.asked, &lesson.timelines, lang).err();
+                let problem = facts::told(&fact.asked, &timelines, lang).err();
                 report.problems.extend(problem.map(|it| it.at(prose.place(fact.line))));
             }
             for pair in prose.blocks.iter().flat_map(|block| block.events().windows(2)) {

@@ -39,7 +39,8 @@ fn minutes(class: &Lesson, langs: &[Lang], report: &mut Report) {
             parts.iter().map(|part| u64::from(part.minutes)).sum::<u64>(),
             u64::from(class.minutes),
         );
-        if sum != all {
+        // Only `lesson.toml` can say how long the class takes.
+        if class.has_toml && sum != all {
             report.warning(
                 &file,
                 bilingual!(

@@ -22,7 +22,7 @@ pub fn check(book: &Book, report: &mut Report) {
             );
         }
     };
-    for (_, lesson) in book.prose() {
+    for (_, lesson) in book.prose().filter(|(_, lesson)| lesson.has_toml) {
         for (name, words) in texts(lesson) {
             check(&|| spot::of(&lesson.file, &name), words);
         }

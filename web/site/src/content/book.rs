@@ -155,7 +155,7 @@ impl Book {
             Author::Anybody => Root::new(folder.to_owned())?.borrowing(),
         };
         let lessons = layout::folders(folder, &root)?;
-        let first = lessons.first().ok_or_else(|| layout::no_lessons(folder))?;
+        let first = lessons.first().ok_or_else(|| layout::no_lessons(folder, &root))?;
         let langs = match author {
             Author::Project => Lang::ALL.to_vec(),
             Author::Anybody => layout::langs(&lessons),
@@ -239,7 +239,7 @@ impl Book {
         let (id, name) = figure.split_once('/')?;
         let mut pages = self.prose().map(|(_, page)| page).chain(&self.borrowed_figures);
         let has_it = |page: &Lesson| {
-            page.timelines.contains_key(name) || page.connections.contains_key(name)
+            page.timeline(name, Lang::En).is_some() || page.connections.contains_key(name)
         };
         Some((pages.find(|page| page.id == id && has_it(page))?, name))
     }

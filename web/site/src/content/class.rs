@@ -23,6 +23,11 @@ pub fn borrow(class: &mut Lesson, lessons: &[Lesson]) {
             let item = Question { id: place.replace('/', "-"), ..item.clone() };
             class.embedded_predictions.insert(place.clone(), item);
         }
+        for lang in Lang::ALL {
+            if let Some((_, figure)) = lesson.block_figure(name, lang) {
+                class.block_figures[lang as usize].insert(place.clone(), figure.clone());
+            }
+        }
         for (own, text) in &lesson.timelines {
             // Once a prediction is answered, its timeline is a figure.
             if own == name

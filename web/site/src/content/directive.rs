@@ -14,6 +14,7 @@ use crate::{
     },
     problem::Problem,
 };
+use fencelab::wording::Lang;
 use fencelab_lesson::{
     Words, bilingual,
     question::{Question, Quiz, interview::Interview},
@@ -52,8 +53,12 @@ pub fn resolve<'a>(
     Directive { name, argument, .. }: &'a Directive,
     lesson: &'a Lesson,
     book: &'a Book,
+    lang: Lang,
 ) -> Result<Shown<'a>, Problem> {
     let missing = || {
+        if !lesson.has_toml {
+            return missing_without_toml(name, argument);
+        }
         Problem::new(bilingual!(
             zh: "lesson.toml里没有叫{argument}的{name}：加上，或者改名字",
             en: "there is no {name} `{argument}` in lesson.toml: add it, or correct the name",
@@ -61,11 +66,12 @@ pub fn resolve<'a>(
     };
     Ok(match (name.as_str(), argument.as_str()) {
         ("timeline", name) => {
-            Shown::Timeline { name, text: lesson.timelines.get(name).ok_or_else(missing)? }
+            Shown::Timeline { name, text: lesson.timeline(name, lang).ok_or_else(missing)?.1 }
         }
         ("predict", name) => Shown::Prediction(lesson.predictions.get(name).ok_or_else(missing)?),
         ("quiz", name) => Shown::Quiz(lesson.quizzes.get(name).ok_or_else(missing)?),
         ("level", id) => Shown::Level(level(id, book)?),
+        ("interview", "") if !lesson.has_toml => return Err(missing()),
         ("interview", "") => Shown::Interview(lesson.interview.as_ref().ok_or_else(|| {
             Problem::new(bilingual!(
                 zh: "lesson.toml里没有[interview]：请加上",
@@ -91,6 +97,26 @@ pub fn resolve<'a>(
                 en: "there is no directive `{name} {argument}`; there are {DIRECTIVES}. To show it as typed, put it between backticks",
             )));
         }
+    })
+}
+
+/// The problem of a directive that names nothing, in a lesson that is only Markdown.
+fn missing_without_toml(name: &str, argument: &str) -> Problem {
+    let asked = format!("{name} {argument}");
+    let asked = asked.trim_end();
+    Problem::new(match name {
+        "timeline" => bilingual!(
+            zh: "这一课里没有叫{argument}的时间线：请在这里写一个`timeline`代码块",
+            en: "there is no timeline `{argument}` in this lesson: write a `timeline` block here",
+        ),
+        "quiz" | "predict" => bilingual!(
+            zh: "这一课里没有叫{argument}的题目：请在这里写一个`fencelab-quiz`代码块",
+            en: "there is no question `{argument}` in this lesson: write a `fencelab-quiz` block here",
+        ),
+        _ => bilingual!(
+            zh: "`{{{{{asked}}}}}`的内容要用TOML写：请在这个文件旁边新建lesson.toml",
+            en: "what `{{{{{asked}}}}}` shows is written in TOML: create a lesson.toml beside this file",
+        ),
     })
 }
 

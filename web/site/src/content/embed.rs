@@ -1,9 +1,6 @@
 //! The parts of a lesson that other sites can show in a frame.
 
-use crate::{
-    content::{lesson::Lesson, spot},
-    problem::Problem,
-};
+use crate::{content::lesson::Lesson, problem::Problem};
 use fencelab::wording::Lang;
 use fencelab_lesson::{
     bilingual,
@@ -17,8 +14,9 @@ impl Lesson {
     /// # Errors
     /// When two of them have the same name.
     pub fn embeds(&self) -> Result<BTreeMap<String, Embed<'_>>, Problem> {
-        let figures = self.timelines.iter().map(|(name, text)| (name.clone(), Embed::Figure(text)));
-        let mut all: BTreeMap<_, _> = figures.collect();
+        let of_blocks = self.block_figures.iter().flat_map(BTreeMap::keys);
+        let figures = self.timelines.keys().chain(of_blocks);
+        let mut all: BTreeMap<_, _> = figures.map(|name| (name.clone(), Embed::Figure)).collect();
         // A prediction's timeline may have the same name.
         let predictions = self.predictions.iter().map(|(id, item)| {
             (format!("predict-{}", item.id), self.embedded_predictions.get(id).unwrap_or(item))
@@ -39,14 +37,14 @@ impl Lesson {
             Lang::ALL.into_iter().flat_map(|lang| self.cases(lang)).map(|(figure, _)| figure);
         for figure in cases.chain(self.connections.keys()) {
             let name = case_page(figure);
-            if let Some(Embed::Figure(_) | Embed::Question(_)) =
+            if let Some(Embed::Figure | Embed::Question(_)) =
                 all.insert(name.clone(), Embed::Case(figure))
             {
                 return Err(Problem::new(bilingual!(
                     zh: "“{name}”是案例“{figure}”的网址：请换一个名字",
                     en: "`{name}` is the address of the case `{figure}`: choose another name",
                 ))
-                .at(spot::of(&self.file, &name)));
+                .at(self.place_of(&name)));
             }
         }
 
@@ -63,8 +61,8 @@ impl Lesson {
 
 /// What a frame in another site can show of a lesson.
 pub enum Embed<'a> {
-    /// The figure of a timeline with this text.
-    Figure(&'a str),
+    /// The figure of a timeline that has the embed's name.
+    Figure,
     /// The timeline or the connections with this name, and their steps.
     Case(&'a str),
     Question(&'a Question),

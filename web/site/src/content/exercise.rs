@@ -4,7 +4,8 @@ use crate::{
     content::{
         book::Author,
         files::{Root, unreadable},
-        layout, lesson,
+        layout::{self, is_lesson},
+        lesson,
     },
     problem::Problem,
 };
@@ -20,7 +21,6 @@ use std::path::Path;
 pub fn exercise(path: &Path) -> Option<Result<Change, Problem>> {
     let parent = path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new("."));
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_lesson = |folder: &Path| folder.join("lesson.toml").is_file();
     match () {
         () if is_lesson(path) => Some(find(path, None)),
         () if is_lesson(parent) && name == "lesson.toml" => Some(find(parent, None)),
@@ -28,8 +28,8 @@ pub fn exercise(path: &Path) -> Option<Result<Change, Problem>> {
             Some(find(parent, Some(&name)))
         }
         () if path.is_dir() => Some(Err(Problem::new(bilingual!(
-            zh: "这里没有lesson.toml：请写一道题，例如my-lessons/02-timeline/题目id，或者一个.tl文件",
-            en: "there is no lesson.toml here: name a question, such as my-lessons/02-timeline/ID, or a .tl file",
+            zh: "这个文件夹不是一课：请写一道题，例如my-lessons/02-timeline/题目id，或者一个.tl文件",
+            en: "this folder is no lesson: name a question, such as my-lessons/02-timeline/ID, or a .tl file",
         ))
         .at(path.display()))),
         () => None,

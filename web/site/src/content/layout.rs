@@ -13,41 +13,61 @@ pub fn prose(folder: &Path, lang: Lang) -> PathBuf {
     folder.join(format!("{}.md", lang.as_tag()))
 }
 
+/// Whether a folder is a lesson: it has prose or a `lesson.toml`.
+#[must_use]
+pub fn is_lesson(folder: &Path) -> bool {
+    let has_prose = Lang::ALL.iter().any(|lang| prose(folder, *lang).is_file());
+    has_prose || folder.join("lesson.toml").is_file()
+}
+
 /// The folder of every lesson below a folder, in their order. There may be none.
 pub fn folders(folder: &Path, root: &Root) -> Result<Vec<PathBuf>, Problem> {
     let mut folders = root.list(folder)?;
-    let is_lesson = |path: &PathBuf| path.join("lesson.toml").is_file();
-    let has_prose = |path: &&PathBuf| Lang::ALL.iter().any(|lang| prose(path, *lang).is_file());
-    // Otherwise it would be missing in the site, and nothing would say so.
-    for path in folders.iter().filter(|path| !is_lesson(path)) {
-        if let Some(problem) = misspelled(&path.join("lesson.toml")) {
-            return Err(problem);
-        }
-        if has_prose(&path) {
-            return Err(Problem::new(bilingual!(
-                zh: "有正文，却没有lesson.toml：请加上",
-                en: "there's prose here, but no lesson.toml: add it",
-            ))
-            .at(path.display()));
-        }
+    // Otherwise the file wouldn't be read, and nothing would say so.
+    let files = folders.iter().map(|path| path.join("lesson.toml"));
+    if let Some(problem) = files.filter(|file| !file.is_file()).find_map(|file| misspelled(&file)) {
+        return Err(problem);
     }
-    folders.retain(is_lesson);
+    folders.retain(|path| is_lesson(path));
     Ok(folders)
 }
 
+/// Warns of each folder that has a number and Markdown, but isn't a lesson, since that file has another name.
+pub fn left_out(folder: &Path, root: &Root) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for path in root.list(folder).unwrap_or_default() {
+        if is_lesson(&path) || !name_of(&path).starts_with(|first: char| first.is_ascii_digit()) {
+            continue;
+        }
+        let mut files = root.list(&path).unwrap_or_default().into_iter();
+        if let Some(file) = files.find(|file| name_of(file).to_lowercase().contains(".md")) {
+            let problem = Problem::warning(bilingual!(
+                zh: "不会读取这个文件：课的正文要写在zh.md里，英文的写在en.md里",
+                en: "this file isn't read: a lesson's text has to be in a file called exactly `en.md`, or `zh.md`",
+            ));
+            problems.push(problem.at(file.display()));
+        }
+    }
+    problems
+}
+
 /// Why a folder has no lessons.
-pub fn no_lessons(folder: &Path) -> Problem {
-    let problem = match folder.join("lesson.toml").is_file() {
-        true => Problem::new(bilingual!(
+pub fn no_lessons(folder: &Path, root: &Root) -> Problem {
+    if let Some(problem) = left_out(folder, root).into_iter().next() {
+        return problem.warning_if(false);
+    }
+    let message = if is_lesson(folder) {
+        bilingual!(
             zh: "这是一课，请写它所在的文件夹",
             en: "this is one lesson: name the folder that it is in",
-        )),
-        false => Problem::new(bilingual!(
-            zh: "这里没有带lesson.toml的文件夹：用fencelab new新建一个",
-            en: "no folder with a lesson.toml here: `fencelab new` makes one",
-        )),
+        )
+    } else {
+        bilingual!(
+            zh: "这里没有带zh.md或en.md的文件夹：用fencelab new新建一个",
+            en: "no folder with an en.md or a zh.md here: `fencelab new` makes one",
+        )
     };
-    problem.at(folder.display())
+    Problem::new(message).at(folder.display())
 }
 
 /// The languages in which these folders have prose.

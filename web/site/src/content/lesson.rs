@@ -1,10 +1,11 @@
-//! Reads a lesson: a folder with `lesson.toml`, the prose in each language, and timelines.
+//! Reads a lesson: a folder with the prose in each language, and perhaps `lesson.toml` and timelines.
 
 use crate::{
     content::{
         attachment::{Attachment, Attachments, attach},
         connections::{self, Connections, ConnectionsFile},
         figure::{self, Figure},
+        figure_blocks::{self, BlockFigure},
         files::{Root, name_of},
         folder::Folder,
         layout,
@@ -32,8 +33,12 @@ use std::{collections::BTreeMap, path::PathBuf};
 pub struct Lesson {
     /// The name of its folder and its pages.
     pub id: String,
-    /// Its `lesson.toml`.
+    /// Its `lesson.toml` or, if it has none, its prose in the site's first language.
     pub file: PathBuf,
+    /// Whether it has a `lesson.toml`.
+    pub has_toml: bool,
+    /// Whether its title or its description comes from its prose.
+    is_named_by_prose: bool,
     /// Its title.
     pub title: Words,
     /// Its description, in a sentence or two.
@@ -46,12 +51,14 @@ pub struct Lesson {
     pub is_self_test: bool,
     /// For a self-test that closes the course, the id of the one that its result is compared with.
     pub follows: Option<String>,
-    /// The texts of its timelines, by name.
+    /// The texts of the timelines in its `lesson.toml`, by name.
     pub timelines: BTreeMap<String, String>,
     /// The files that they come from.
     pub timeline_files: BTreeMap<String, PathBuf>,
     /// What its author chose for their figures, by name.
     pub figures: BTreeMap<String, Figure>,
+    /// The figures of its `timeline` blocks in each language, by name.
+    pub block_figures: [BTreeMap<String, BlockFigure>; 2],
     /// Predictions: questions that are asked before a timeline is run, by name.
     pub predictions: BTreeMap<String, Question>,
     /// Those of them that other sites embed with another timeline, as they're embedded.
@@ -108,14 +115,19 @@ impl Lesson {
     /// `{{…}}` than before: the order of answers and the class depend on those.
     pub fn reread_prose(&mut self, lang: Lang, root: &Root) -> bool {
         let file = self.prose(lang).file.clone();
-        let Ok(mut new) =
-            read_prose(file, self.title.in_lang(lang), lang, root, &mut self.attachments)
+        let Ok(mut new) = read_prose(file, Some(&self.title), lang, root, &mut self.attachments)
         else {
             return false;
         };
         let old_marks = self.prose(lang).marks().iter().map(|mark| &mark.asked);
         let has_blocks = !self.block_places.is_empty() || !new.quizzes.is_empty();
-        if has_blocks || !old_marks.eq(new.marks().iter().map(|mark| &mark.asked)) {
+        let has_figures =
+            !self.block_figures[lang as usize].is_empty() || !new.figure_sources().is_empty();
+        if has_blocks
+            || has_figures
+            || self.is_named_by_prose
+            || !old_marks.eq(new.marks().iter().map(|mark| &mark.asked))
+        {
             return false;
         }
         new.name_sections(&self.former_sections);
@@ -163,7 +175,12 @@ impl Lesson {
 
     /// The file and line of `QUESTION` or `QUESTION/OPTION`.
     pub fn place_of(&self, path: &str) -> String {
-        self.block_places.get(path).cloned().unwrap_or_else(|| spot::of(&self.file, path))
+        let of_figure = self.block_figure(path, Lang::En).map(|(_, figure)| &figure.place);
+        self.block_places
+            .get(path)
+            .or(of_figure)
+            .cloned()
+            .unwrap_or_else(|| spot::of(&self.file, path))
     }
 
     pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Question> {
@@ -206,6 +223,9 @@ impl Lesson {
     /// # Errors
     /// When the timeline lacks what they chose.
     pub fn setup(&self, name: &str, text: &str, lang: Lang) -> Result<Setup, Problem> {
+        if let Some((_, figure)) = self.block_figure(name, lang) {
+            return Ok(figure.setup.clone());
+        }
         self.apply(&self.figure(name), &format!("figures.{name}"), text, lang)
     }
 
@@ -272,12 +292,12 @@ enum Feedback {
 }
 
 /// The contents of `lesson.toml`.
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
     id: Option<String>,
-    title: Words,
-    description: Words,
+    title: Option<Words>,
+    description: Option<Words>,
     #[serde(default)]
     search: Words,
     #[serde(default)]
@@ -326,6 +346,10 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
             zh: "自测的文件夹要以{SELF_TEST}或数字开头：请改名",
             en: "a self-test's folder has to begin with `{SELF_TEST}` or a number: rename it",
         )),
+        _ if id.starts_with(SELF_TEST) && !lesson.has_toml => Problem::new(bilingual!(
+            zh: "要做成自测，请在旁边新建lesson.toml，写上feedback = \"end\"",
+            en: "to make this a self-test, create a lesson.toml beside it, with the line `feedback = \"end\"`",
+        )),
         _ if id.starts_with(SELF_TEST) => Problem::new(bilingual!(
             zh: "自测要在这个文件的开头写上feedback = \"end\"",
             en: "a self-test needs `feedback = \"end\"` at the top of this file",
@@ -345,8 +369,17 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
 /// Reads the lesson in a folder.
 pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
     let folder = Folder { path, root, langs };
-    let path = folder.file();
-    let file: File = root.data(&path)?;
+    let toml: Option<File> = root.optional(&folder.file())?;
+    let has_toml = toml.is_some();
+    let file = toml.unwrap_or_default();
+    let path = match langs
+        .iter()
+        .map(|lang| layout::prose(&folder.path, *lang))
+        .find(|path| path.is_file())
+    {
+        Some(prose) if !has_toml => prose,
+        _ => folder.file(),
+    };
     let id = name_of(&folder.path);
     if let Some(own) = file.id.filter(|own| *own != id) {
         return Err(Problem::new(bilingual!(
@@ -427,18 +460,19 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         if !path.exists() {
             return Err(layout::no_prose(&folder.path, Some(lang), root));
         }
-        prose[lang as usize] =
-            read_prose(path, file.title.in_lang(lang), lang, root, &mut attachments)?;
+        prose[lang as usize] = read_prose(path, file.title.as_ref(), lang, root, &mut attachments)?;
         prose[lang as usize].name_sections(&file.former_sections);
     }
     let blocks = quiz_blocks::read(&id, &mut prose, langs)?;
     let block_places = blocks.add_to(&mut quizzes)?;
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
-    Ok(Lesson {
+    let mut lesson = Lesson {
         id,
         file: path,
-        title,
-        description,
+        has_toml,
+        is_named_by_prose: title.is_none() || description.is_none(),
+        title: Words::default(),
+        description: Words::default(),
         search,
         minutes,
         is_self_test: file.feedback == Some(Feedback::End),
@@ -446,6 +480,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         timelines,
         timeline_files,
         figures,
+        block_figures: Default::default(),
         predictions,
         embedded_predictions,
         covers_until,
@@ -464,17 +499,45 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         sources,
         attachments,
         prose,
+    };
+    figure_blocks::read(&mut lesson, langs)?;
+    // These come last, since they may have facts from the blocks.
+    lesson.title = title.map_or_else(|| title_of_prose(&lesson, langs), Ok)?;
+    lesson.description = description.unwrap_or_else(|| description_of_prose(&lesson));
+    Ok(lesson)
+}
+
+fn title_of_prose(lesson: &Lesson, langs: &[Lang]) -> Result<Words, Problem> {
+    let title = |lang| lesson.prose(lang).title(&lesson.timelines_in(lang), lang);
+    if let Some(lang) = langs.iter().find(|lang| title(**lang).is_none()) {
+        let prose = lesson.prose(*lang);
+        return Err(Problem::new(bilingual!(
+            zh: "这一课没有标题：在开头写一行，例如“# 租约和令牌”",
+            en: "this lesson has no title: begin it with a line such as `# Leases and tokens`",
+        ))
+        .at(prose.place(prose.first_line())));
+    }
+    Ok(Words::of(|lang| title(lang).unwrap_or_default()))
+}
+
+fn description_of_prose(lesson: &Lesson) -> Words {
+    Words::of(|lang| {
+        lesson.prose(lang).description(&lesson.timelines_in(lang), lang).unwrap_or_default()
     })
 }
 
 fn read_prose(
     file: PathBuf,
-    title: &str,
+    title: Option<&Words>,
     lang: Lang,
     root: &Root,
     attachments: &mut Attachments,
 ) -> Result<Prose, Problem> {
-    let mut prose = Prose::parse(file.clone(), &root.text(&file)?, title, lang);
+    let text = root.text(&file)?;
+    let mut prose = match title {
+        Some(title) => Prose::parse(file.clone(), &text, title.in_lang(lang), lang),
+        None => Prose::parse_with_own_title(file.clone(), &text, lang),
+    };
     attach(&mut prose, file.parent().unwrap_or(&file), attachments)?;
     Ok(prose)
 }

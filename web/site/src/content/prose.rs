@@ -4,6 +4,7 @@
 mod blocks;
 mod callouts;
 mod containers;
+mod figures;
 mod foreign;
 mod front_matter;
 pub mod html;
@@ -13,10 +14,12 @@ mod quizzes;
 mod sentences;
 pub mod slips;
 mod steps;
+mod title;
 mod tokens;
 mod urls;
 
 pub use blocks::slug;
+pub use figures::FigureSource;
 pub use quizzes::QuizSource;
 
 use crate::{content::facts, problem::Problem};
@@ -38,6 +41,12 @@ pub struct Prose {
     pub headings: Vec<Heading>,
     /// Its `fencelab-quiz` blocks. Among the blocks, each is a `{{quiz …}}`.
     pub quizzes: Vec<QuizSource>,
+    /// Its front matter, with the lines above it.
+    front_matter: String,
+    /// The title that it gives itself, with a placeholder for each fact.
+    title: Option<String>,
+    /// The line of a code block that never ends.
+    open_fence: Option<usize>,
     /// Every `{{…}}` outside of code and comments.
     marks: Vec<Mark>,
     /// Formulas and other tools' templates, as they were typed.
@@ -136,6 +145,15 @@ impl Block {
 impl Prose {
     /// Parses the text of a file, for a page with this title. That never fails: mistakes are in [`Self::problems`].
     pub fn parse(file: PathBuf, text: &str, title: &str, lang: Lang) -> Self {
+        Self::read(file, text, Some(title), lang)
+    }
+
+    /// The same for a page that has its title in its text.
+    pub fn parse_with_own_title(file: PathBuf, text: &str, lang: Lang) -> Self {
+        Self::read(file, text, None, lang)
+    }
+
+    fn read(file: PathBuf, text: &str, title: Option<&str>, lang: Lang) -> Self {
         let mut prose = Self { file, ..Self::default() };
         let lines = marks::replace(text, &mut prose);
         blocks::read(&lines, title, lang, &mut prose);

@@ -42,7 +42,7 @@ fn seconds(lesson: &Lesson, is_read: impl Fn(usize) -> bool, book: &Book, lang: 
         Lang::En => text.split_whitespace().count() * 60 / WORDS_A_MINUTE,
     };
     let directives = prose.directives().filter(|directive| is_read(directive.line));
-    let doing = directives.map(|directive| match resolve(directive, lesson, book) {
+    let doing = directives.map(|directive| match resolve(directive, lesson, book, lang) {
         Ok(Shown::Timeline { .. } | Shown::Connections(_)) => FIGURE,
         Ok(Shown::Prediction(_)) => GUESS,
         Ok(Shown::Quiz(quiz)) => quiz.items.len() * QUESTION,

@@ -13,9 +13,9 @@ use fencelab_lesson::{WrongStep, step_events};
 
 impl Lesson {
     /// The name and the text of the timeline that a directive shows, at once or after a guess.
-    pub fn timeline_of(&self, directive: &Directive) -> Option<(&String, &String)> {
+    pub fn timeline_of(&self, directive: &Directive, lang: Lang) -> Option<(&String, &String)> {
         match directive.name.as_str() {
-            "timeline" => self.timelines.get_key_value(&directive.argument),
+            "timeline" => self.timeline(&directive.argument, lang),
             "predict" => {
                 let predicted = self.predictions.get(&directive.argument)?.timeline()?;
                 self.timelines.iter().find(|(_, text)| *text == predicted)
@@ -32,7 +32,7 @@ impl Lesson {
     /// The directives that have steps, each with the name of its figure.
     pub fn cases(&self, lang: Lang) -> impl Iterator<Item = (&String, &Directive)> {
         let cases = self.prose(lang).directives().filter(|directive| !directive.steps.is_empty());
-        cases.filter_map(|case| match self.timeline_of(case) {
+        cases.filter_map(move |case| match self.timeline_of(case, lang) {
             Some((name, _)) => Some((name, case)),
             None => self.connections_of(case).map(|_| (&case.argument, case)),
         })
@@ -43,7 +43,7 @@ impl Lesson {
     /// # Errors
     /// The first step that the figure doesn't bear out.
     pub fn step_events(&self, case: &Directive, lang: Lang) -> Result<Vec<u32>, Problem> {
-        let Some((_, text)) = self.timeline_of(case) else {
+        let Some((_, text)) = self.timeline_of(case, lang) else {
             return Ok(self.story(case, lang)?.last_turns);
         };
         let events = step_events(text, &event_names(case))

@@ -31,7 +31,7 @@ pub fn body(
     lang: Lang,
 ) -> Result<Markup, Problem> {
     let prose = lesson.prose(lang);
-    let mut blocks = prose.filled(&lesson.timelines, lang)?;
+    let mut blocks = lesson.filled_prose(lang)?;
     // An author's paragraph may say more than where the review page is, so it stays.
     if medium != Medium::Site && book.author == Author::Project {
         package::remove_review(&mut blocks);
@@ -246,7 +246,7 @@ pub fn directive(
     medium: Medium<'_>,
     lang: Lang,
 ) -> Result<Markup, Problem> {
-    let shown = resolve(directive, lesson, book)
+    let shown = resolve(directive, lesson, book, lang)
         .map_err(|why| why.at(lesson.prose(lang).place(directive.line)))?;
     let id = &lesson.id;
     Ok(match shown {

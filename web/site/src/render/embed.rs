@@ -26,7 +26,8 @@ pub fn part(
     let root = "../".repeat(3 + name.matches('/').count());
     let folder = format!("{root}{path}");
     let part = match embed {
-        Embed::Figure(text) => {
+        Embed::Figure => {
+            let text = lesson.timeline_text(name, lang);
             let setup = lesson.embedded_setup(name, text, lang)?;
             island::figure(FigureProps::new(&lesson.id, name, text, setup, lang))?
         }
@@ -55,7 +56,7 @@ fn case(lesson: &Lesson, name: &str, lang: Lang) -> Result<Markup, Problem> {
         return island::connections(name, data, lang);
     }
 
-    let text = &lesson.timelines[name];
+    let text = lesson.timeline_text(name, lang);
     let setup = Setup { is_folded: true, ..lesson.setup(name, text, lang)? };
     island::figure(FigureProps::new(&lesson.id, name, text, setup, lang).with_steps(steps))
 }

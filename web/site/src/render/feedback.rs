@@ -141,7 +141,7 @@ fn of_page(page: &Lesson, name: &str, lang: Lang) -> Result<FigureView, Problem>
         let fails = connections::goes_wrong(figure);
         return Ok(FigureView { data: FigureData::Connections(json!(data).to_string()), fails });
     }
-    let text = &page.timelines[name];
+    let text = page.timeline_text(name, lang);
     Ok(timeline(text, page.setup(name, text, lang)?, lang))
 }
 

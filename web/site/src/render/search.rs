@@ -191,7 +191,7 @@ fn prose(lesson: &Lesson, path: &str, lang: Lang, entries: &mut Vec<Entry>) {
     let mut entry = new("", String::new());
     entry.also = lesson.search.in_lang(lang).to_owned();
     // If a fact can't be filled in, the error is reported where the page is written.
-    let blocks = lesson.prose(lang).filled(&lesson.timelines, lang).unwrap_or_default();
+    let blocks = lesson.filled_prose(lang).unwrap_or_default();
     for part in blocks.iter().flat_map(|block| outermost(block.events())) {
         if let [(_, Event::Start(Tag::Heading { id: Some(id), .. })), ..] = part {
             entries.push(std::mem::replace(&mut entry, new(&plain(part), format!("#{id}"))));

@@ -79,7 +79,7 @@ fn split(class: &Lesson, book: &Book, lang: Lang) -> Result<Vec<Slide>, Problem>
 
     let mut finished = Vec::new();
     let mut slide = Slide::first_of(0, class.title.in_lang(lang));
-    for block in class.prose(lang).filled(&class.timelines, lang)? {
+    for block in class.filled_prose(lang)? {
         match &block {
             Block::Directive(shown) => {
                 if slide.has_figure {
@@ -145,7 +145,7 @@ fn printed(
         return island::printed_connections(connections::data(figure, id, story, steps, lang))
             .map(Some);
     }
-    let Some((name, text)) = class.timeline_of(directive) else { return Ok(None) };
+    let Some((name, text)) = class.timeline_of(directive, lang) else { return Ok(None) };
     island::printed_case(name, text, class.setup(name, text, lang)?, steps, lang).map(Some)
 }
 

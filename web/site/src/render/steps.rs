@@ -51,7 +51,7 @@ pub fn elsewhere(
     if directive.steps.is_empty() {
         return Ok(Vec::new());
     }
-    let blocks = lesson.prose(lang).filled(&lesson.timelines, lang)?;
+    let blocks = lesson.filled_prose(lang)?;
     let mut rest = blocks
         .iter()
         .skip_while(|block| !matches!(block, Block::Directive(own) if own == directive));

@@ -31,10 +31,12 @@ impl Workers {
     pub fn of(lesson: &Lesson, lang: Lang) -> Self {
         let mut workers = Self::default();
         for directive in lesson.prose(lang).directives() {
-            if let Some((figure, text)) = lesson.timeline_of(directive) {
+            if let Some((figure, text)) = lesson.timeline_of(directive, lang) {
                 let names = lesson.figure(figure).names().into_iter();
-                let names: Vec<_> =
-                    names.map(|(old, new)| (old, new.in_lang(lang).to_owned())).collect();
+                let names: Vec<_> = match lesson.block_figure(figure, lang) {
+                    Some((_, block)) => block.setup.names.clone(),
+                    None => names.map(|(old, new)| (old, new.to_lang(lang))).collect(),
+                };
                 let mut cast = parse(text).timeline.cast;
                 rename(&mut cast, &names);
                 for (client, name) in (0..).map(ClientId).zip(&cast.clients) {

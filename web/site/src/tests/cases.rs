@@ -3,7 +3,7 @@
 use super::{assert_links_work, built, put, scratch, told};
 use std::{fs, path::PathBuf};
 
-const LATE: &str = include_str!("../../template/en/late.tl");
+const LATE: &str = include_str!("../../../../tests/cases/toml-lesson/en/late.tl");
 const SELECT_FIRST: &str = include_str!("../../../../lessons/04-checking/select-first.sql");
 
 const LESSON: &str = r#"

@@ -4,19 +4,23 @@ use super::{
     Block, Directive, Heading, Mark, OPTIONS, Placed, Prose, callouts, foreign, html,
     marks::{self, Line},
     nesting::{self, PlacedPiece},
-    sentences, slips,
+    sentences, slips, title,
 };
 use crate::content::facts;
 use fencelab::wording::Lang;
+use fencelab_quiz::page::is_closed;
 use pulldown_cmark::{
     CodeBlockKind, Event, HeadingLevel, LinkType, Parser, Tag, TagEnd, TextMergeWithOffset,
 };
 
-/// Adds the blocks and headings of these lines to `prose`.
-pub fn read(lines: &[Line], title: &str, lang: Lang, prose: &mut Prose) {
+/// Adds the blocks and headings of these lines to `prose`. Without a `given_title`, the page names its own.
+pub fn read(lines: &[Line], given_title: Option<&str>, lang: Lang, prose: &mut Prose) {
     let pieces = callouts::boxed(pieces(lines, prose), lang, prose);
     let mut events = sentences::finished(nesting::balanced(&pieces, prose), prose);
-    without_title(&mut events, title);
+    match given_title {
+        Some(given) => without_title(&mut events, given),
+        None => prose.title = title::take(&mut events, prose),
+    }
     let footnotes = take_footnotes(&mut events, prose);
     number_headings(&mut events, prose);
     let mut rest = events.as_slice();
@@ -48,8 +52,11 @@ fn pieces(lines: &[Line], prose: &mut Prose) -> Vec<PlacedPiece> {
     {
         let line = lines[starts.partition_point(|start| *start <= range.start) - 1].number;
         if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event {
-            for problem in slips::in_fence(&text[range]).into_iter().chain(foreign::in_fence(info))
-            {
+            let source = &text[range];
+            if !is_closed(source) {
+                prose.open_fence = Some(line);
+            }
+            for problem in slips::in_fence(source).into_iter().chain(foreign::in_fence(info)) {
                 prose.report(line, problem);
             }
         }
@@ -156,7 +163,9 @@ fn number_headings(events: &mut [Placed], prose: &mut Prose) {
             continue;
         };
         if *level == HeadingLevel::H1 {
-            prose.report(*line, slips::second_title());
+            let warning =
+                if prose.title.is_some() { slips::second_title() } else { slips::title_in_toml() };
+            prose.report(*line, warning);
             (*level, *end) = (HeadingLevel::H2, Event::End(TagEnd::Heading(HeadingLevel::H2)));
         }
         let last = inner.last_mut().filter(|_| *level == HeadingLevel::H2);
@@ -182,7 +191,7 @@ fn number_headings(events: &mut [Placed], prose: &mut Prose) {
 }
 
 /// Takes `{#name}` off the end of a heading.
-fn take_anchor(last: &mut Event<'static>) -> Option<String> {
+pub fn take_anchor(last: &mut Event<'static>) -> Option<String> {
     let Event::Text(text) = last else { return None };
     let (before, name) = text.strip_suffix('}')?.rsplit_once("{#")?;
     let (before, name) = (before.trim_end().to_owned(), slug(name));

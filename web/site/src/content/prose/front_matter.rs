@@ -32,6 +32,38 @@ pub fn length(text: &str, prose: &mut Prose) -> usize {
     start + end
 }
 
+/// The text of a setting at the top level, in YAML or TOML. It may have quotes, and go on in indented lines.
+pub fn setting(front_matter: &str, key: &str) -> Option<String> {
+    // In TOML, the settings below a table's name are that table's.
+    let mut lines =
+        without_preamble(front_matter).lines().take_while(|line| !line.starts_with('['));
+    let first = lines.find_map(|line| {
+        let (name, value) = line.split_once([':', '：', '=', '＝'])?;
+        (name.trim_end().trim_matches(['"', '\'']) == key).then_some(trimmed(value))
+    })?;
+    let further = lines.take_while(|line| line.is_empty() || line.starts_with(is_invisible));
+    let further: Vec<&str> = further.map(trimmed).filter(|line| !line.is_empty()).collect();
+
+    let value = if first.starts_with(['|', '>']) {
+        further.join(" ")
+    } else {
+        unquoted(trimmed(&format!("{first} {}", further.join(" "))))
+    };
+    (!value.is_empty()).then_some(value)
+}
+
+/// A value without its quotes, and without a comment behind it.
+fn unquoted(value: &str) -> String {
+    let between = |quote: char| Some(value.strip_prefix(quote)?.rsplit_once(quote)?.0);
+    if let Some(inside) = between('"') {
+        return inside.replace("\\\"", "\"");
+    }
+    if let Some(inside) = between('\'') {
+        return inside.replace("''", "'");
+    }
+    value.split_once(" #").map_or(value, |(before, _comment)| before).trim_end().to_owned()
+}
+
 /// Whether prose seems to stand among these settings, as when a later rule has ended them.
 fn has_paragraph(settings: &str) -> bool {
     let mut pairs = settings.lines().zip(settings.lines().skip(1));

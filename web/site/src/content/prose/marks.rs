@@ -82,6 +82,7 @@ pub fn restored(text: &str, prose: &Prose) -> String {
 pub fn replace(text: &str, prose: &mut Prose) -> Vec<Line> {
     let text = filled(text, &[]).replace(is_newline, "\n");
     let skipped = front_matter::length(&text, prose);
+    text[..skipped].clone_into(&mut prose.front_matter);
     let first = LineIndex::new(&text).line_at(skipped);
     let mut lines = Vec::new();
     let numbered: Vec<_> = (first..).zip(text[skipped..].split('\n').map(str::to_owned)).collect();

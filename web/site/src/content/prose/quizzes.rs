@@ -68,7 +68,7 @@ fn split(events: &[Placed], prose: &mut Prose) {
     }
 }
 
-fn fence_of((_, event): &Placed) -> Option<Fence> {
+pub fn fence_of((_, event): &Placed) -> Option<Fence> {
     match event {
         Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => Some(Fence::read(info)),
         _ => None,

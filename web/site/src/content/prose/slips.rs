@@ -212,6 +212,13 @@ pub fn prose_in_front_matter(last_line: usize) -> Problem {
 
 pub fn second_title() -> Problem {
     Problem::warning(bilingual!(
+        zh: "这一课已经有标题了，这一行会显示成小标题：请以##开头",
+        en: "the lesson has a title already, so this is shown as a heading below it: begin it with `##`",
+    ))
+}
+
+pub fn title_in_toml() -> Problem {
+    Problem::warning(bilingual!(
         zh: "标题已经写在lesson.toml里，这一行会显示成小标题：删掉它，或者以##开头",
         en: "the title comes from lesson.toml, so this is shown as a heading below it: remove this line, or begin it with `##`",
     ))

@@ -184,7 +184,9 @@ fn figures(lesson: &Lesson, number: usize, lang: Lang) -> Vec<Offer> {
         let heading = section(directive);
         let shares_section = shown.iter().filter(|other| section(other) == heading).count() > 1;
         let figure = lesson.figure(&directive.argument).embedded();
-        let title = match figure.asks(lang) {
+        let block = lesson.block_figure(&directive.argument, lang);
+        let ask_of_block = block.map(|(_, block)| block.setup.ask.as_str());
+        let title = match figure.asks(lang).or(ask_of_block.filter(|ask| !ask.is_empty())) {
             Some(question) if shares_section => format!("{heading} · {question}"),
             _ => heading.to_owned(),
         };
@@ -214,7 +216,7 @@ fn forms(lesson: &Lesson, directive: &Directive, lang: Lang) -> Vec<(String, &'s
         }
         _ => {}
     }
-    if let Some((timeline, _)) = lesson.timeline_of(directive)
+    if let Some((timeline, _)) = lesson.timeline_of(directive, lang)
         && !directive.steps.is_empty()
     {
         forms.push((case_page(timeline), pick!(lang, zh: "，分步", en: " with steps")));
