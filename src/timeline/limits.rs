@@ -21,3 +21,6 @@ pub const REPEAT_MAX: u32 = 20;
 pub const INSTRUCTIONS_MAX: usize = 200;
 /// How often a job may renew within the length of one lease.
 pub const RENEWALS_MAX: u32 = 1_000;
+
+/// The maximum number of captions. A step's square in the picture has room for two digits.
+pub(crate) const CAPTIONS_MAX: usize = 99;

@@ -28,7 +28,7 @@ pub use words::{Edit, Span};
 
 #[doc(hidden)]
 pub use {
-    ast::figure::{Drag, Figure, Note},
+    ast::figure::{Caption, Drag, Figure, Note},
     editor::{Completion, WORDS_MAX, complete, format, set_time},
     grammar::{
         Habit, Mistake, NameKind, Problem, QUOTE_CHARS_MAX, Quote, has_timeline_line,

@@ -28,6 +28,8 @@ fn every_kind_of_place_has_its_words() {
         ("as|", "ask \"…\""),
         ("no|", ""),
         ("甲 acquire no|", "note \"…\""),
+        ("甲 acquire cap|", "caption \"…\""),
+        ("lock M cap|", ""),
         ("甲 acquire dr|", ""),
         ("甲 pause 5s dr|", "drag"),
         ("title \"a\"\nti|", ""),

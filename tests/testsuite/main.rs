@@ -7,6 +7,7 @@ mod short;
 mod support;
 
 mod answers;
+mod captions;
 mod causes;
 mod complete;
 mod docs;

@@ -9,6 +9,8 @@ declare global {
   interface GlobalEventHandlersEventMap {
     // The reader has changed a timeline.
     "fencelab-change": CustomEvent<State>;
+    // A figure with captions shows another step. The npm package's element passes that on.
+    "fencelab-step": CustomEvent<{ step: number | null; count: number; caption: string | null }>;
     // A figure asks for the lab, with its text or, without one, with the reader's last version.
     "fencelab-open": CustomEvent<string | null>;
     // A figure asks for its editor, and the editor for the figure again.

@@ -1,4 +1,4 @@
-//! What a text says about its figure: `title`, `ask`, `note` and `drag`. None of it changes a run.
+//! What a text says about its figure: `title`, `ask`, `note`, `caption` and `drag`. None of it changes a run.
 
 use crate::timeline::words::Span;
 
@@ -23,6 +23,8 @@ pub struct Figure {
     pub ask: Option<String>,
     /// The notes, in text order.
     pub notes: Vec<Note>,
+    /// The captions, in text order.
+    pub captions: Vec<Caption>,
     /// What the reader can drag. `None` leaves the choice to the figure.
     pub drag: Option<Drag>,
     /// Whether some time is written in minutes or hours. The picture then counts in those, too.
@@ -39,6 +41,18 @@ pub struct Note {
     pub line: u32,
     /// The words between the quotes.
     pub text: String,
+}
+
+/// `caption "…"`: the sentence of a numbered step, which shows the story up to the event of its line.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Caption {
+    /// Line number, from 0.
+    pub line: u32,
+    /// The words between the quotes.
+    pub text: String,
+    /// The keyword with its words.
+    pub(crate) span: Span,
 }
 
 /// What a figure's reader can drag.

@@ -26,6 +26,26 @@ pub(super) fn habit_message(habit: &Habit, lang: Lang) -> [String; 2] {
                 zh: "写在它说明的那一行末尾，例如A pause 15s  note \"GC\"",
                 en: "put it at the end of the line that it's about, as in `A pause 15s  note \"GC\"`"),
         ],
+        Habit::CaptionOnOwnLine => [
+            say!(lang, zh: "caption不能单独占一行", en: "a caption can't have a line of its own"),
+            say!(lang,
+                zh: "写在它讲的那一行末尾，例如A acquire  caption \"A拿到了锁。\"",
+                en: "put it at the end of the line that it tells of, as in `A acquire  caption \"A gets the lock.\"`"),
+        ],
+        Habit::CaptionWithoutEvent => [
+            say!(lang, zh: "这一行没有事件发生，不能带caption", en: "nothing happens in this line, so it can't have a caption"),
+            say!(lang,
+                zh: "把caption移到有事件的一行末尾，例如A acquire。要说明这一行，请写note \"……\"",
+                en: "move the caption to a line such as `A acquire`, or write `note \"…\"` for a remark on this line"),
+        ],
+        Habit::EmptyCaption => [
+            say!(lang, zh: "caption是空的", en: "this caption is empty"),
+            say!(lang, zh: "在引号里写下这一步发生了什么", en: "say between the quotes what happens in this step"),
+        ],
+        Habit::TooManyCaptions { most } => [
+            say!(lang, zh: "一条时间线最多有{most}个caption", en: "a timeline has at most {most} captions"),
+            say!(lang, zh: "只给关键的几行写caption，或者分成几张图", en: "keep those of the lines that matter most, or split the story into several figures"),
+        ],
         Habit::Remark { word } => [
             say!(lang, zh: "“{word}”像是一句说明", en: "`{word}` looks like a remark"),
             say!(lang,

@@ -46,7 +46,8 @@ pub fn complete(text: &str, caret: u32) -> Option<Completion> {
 /// The words about the figure that the reader has begun to type. Each is also a valid name, so the parser doesn't look
 /// for them. We put each one in, and see whether the parser takes it as a part of the figure.
 fn figure_words(text: &str, caret: u32) -> Option<Completion> {
-    const CANDIDATES: [&str; 4] = ["title \"…\"", "ask \"…\"", "note \"…\"", "drag"];
+    const CANDIDATES: [&str; 5] =
+        ["title \"…\"", "ask \"…\"", "note \"…\"", "caption \"…\"", "drag"];
     text.get(..caret as usize)?;
     let span = word_at(&lex(text), caret).filter(|span| span.start < caret)?;
     let begun = text.get(span.start as usize..caret as usize)?;

@@ -1,15 +1,19 @@
-//! Parses what a text says about its figure: `title`, `ask`, `note` and `drag`.
+//! Parses what a text says about its figure: `title`, `ask`, `note`, `caption` and `drag`.
 
 use super::{
     cursor::Cursor,
     error::{Diagnostic, ParseError, set_once},
+    habit::Habit,
     problem::Problem,
 };
 use crate::timeline::{
-    ast::figure::{Drag, Figure, Note},
-    limits::DIAGNOSTICS_MAX,
-    words::{PieceKind, SourceLine, is_label, quoted_text, spells},
+    ast::figure::{Caption, Drag, Figure, Note},
+    limits::{CAPTIONS_MAX, DIAGNOSTICS_MAX},
+    words::{
+        PieceKind, REMARKS, SourceLine, find_keyword, is_label, quoted_text, spells, unquoted,
+    },
 };
+use std::collections::BTreeSet;
 
 /// The keywords that start a line about the figure. They aren't reserved: a client may have such a name.
 const FIGURE_WORDS: [&str; 3] = ["title", "ask", "drag"];
@@ -44,26 +48,39 @@ pub(super) fn parse_figure_line(
     cursor.expect_end()
 }
 
-/// Takes each `note "…"` out of its line, so that no other parser has to know about notes. Without the
-/// quotes, `note` is a name.
-pub(super) fn take_notes(text: &str, lines: &mut [SourceLine], figure: &mut Figure) {
+/// Takes each `note "…"` and `caption "…"` out of its line, so that no other parser has to know about them.
+pub(super) fn take_remarks(text: &str, lines: &mut [SourceLine], figure: &mut Figure) {
+    let peers = declared_peers(text, lines);
     for (number, line) in (0..).zip(lines) {
-        while let Some((start, end)) = find_note(text, line) {
-            let keyword = line.pieces[start].span;
-            let remark = line.pieces[end].span;
-            line.respell(keyword.to(line.pieces[end - 1].span), "note");
+        while let Some(Remark { keyword, start, end }) = find_remark(text, line, &peers) {
+            let first = line.pieces[start].span;
+            let quoted = line.pieces[end].span;
+            line.respell(first.to(line.pieces[end - 1].span), keyword);
             line.pieces.drain(start..=end);
 
-            let words = quoted_text(remark.of(text)).unwrap_or_default();
-            figure.notes.push(Note { line: number, text: words.to_owned() });
-            figure.spans.push(keyword.to(remark));
+            let span = first.to(quoted);
+            let words = quoted_text(quoted.of(text)).unwrap_or_default().to_owned();
+            if keyword == "note" {
+                figure.notes.push(Note { line: number, text: words });
+            } else {
+                figure.captions.push(Caption { line: number, text: words, span });
+            }
+            figure.spans.push(span);
         }
     }
 }
 
-/// The places of a note's keyword and of its words, among the pieces of a line. A note needs a line that says
-/// something else, too.
-fn find_note(text: &str, line: &SourceLine) -> Option<(usize, usize)> {
+/// A note or a caption, among the pieces of its line.
+struct Remark {
+    keyword: &'static str,
+    /// The place of its keyword.
+    start: usize,
+    /// The place of its words.
+    end: usize,
+}
+
+/// The first remark of a line. A remark needs a line that says something else, too.
+fn find_remark(text: &str, line: &SourceLine, peers: &BTreeSet<&str>) -> Option<Remark> {
     let word = |place: usize| line.pieces[place].span.of(text);
     for (end, piece) in line.pieces.iter().enumerate().skip(1) {
         if piece.kind != PieceKind::Quoted || quoted_text(word(end)).is_none() {
@@ -71,13 +88,52 @@ fn find_note(text: &str, line: &SourceLine) -> Option<(usize, usize)> {
         }
         let has_colon = end > 1 && spells(word(end - 1), ":");
         let start = end - 1 - usize::from(has_colon);
+        let Some(keyword) = find_keyword(word(start), &REMARKS) else { continue };
+
+        // `A partition from caption "the store"` cuts A off from two peers, as it did before there were captions.
+        let lists_peers = keyword == "caption"
+            && peers.contains(word(start))
+            && peers.contains(unquoted(word(end)))
+            && (0..start).any(|place| spells(word(place), "partition"));
         let before = (0..start).map(word).filter(|word| !is_label(word) && !spells(word, ":"));
         let is_step = start > 0 && spells(word(0), "step");
-        if spells(word(start), "note") && (before.count() > 1 || is_step) {
-            return Some((start, end));
+        if !lists_peers && (before.count() > 1 || is_step) {
+            return Some(Remark { keyword, start, end });
         }
     }
     None
+}
+
+/// The names of the locks and the stores, without quotes.
+fn declared_peers<'t>(text: &'t str, lines: &[SourceLine]) -> BTreeSet<&'t str> {
+    let mut peers = BTreeSet::new();
+    for line in lines {
+        let mut words = line.pieces.iter().map(|piece| piece.span.of(text));
+        if words.next().is_some_and(|first| find_keyword(first, &["lock", "store"]).is_some()) {
+            peers.extend(words.find(|word| !spells(word, ":")).map(unquoted));
+        }
+    }
+    peers
+}
+
+/// The errors of the captions that can't be steps. `statements` are the numbers of the lines with one, in order.
+pub(super) fn caption_errors(captions: &[Caption], statements: &[u32]) -> Vec<Diagnostic> {
+    let mut errors = Vec::new();
+    for (place, caption) in captions.iter().enumerate().take(CAPTIONS_MAX + 1) {
+        let problem = if place == CAPTIONS_MAX {
+            Habit::TooManyCaptions { most: CAPTIONS_MAX }.into()
+        } else if statements.binary_search(&caption.line).is_err() {
+            Habit::CaptionWithoutEvent.into()
+        } else if place > 0 && captions[place - 1].line == caption.line {
+            Problem::GivenTwice { word: "caption".into() }
+        } else if caption.text.trim().is_empty() {
+            Habit::EmptyCaption.into()
+        } else {
+            continue;
+        };
+        errors.push(Diagnostic::new(problem, caption.line, caption.span));
+    }
+    errors
 }
 
 /// A figure has one slider, so the first `drag` counts. Returns a warning about each further one.

@@ -17,6 +17,14 @@ pub enum Habit {
     Mermaid,
     /// `note "GC"`, with nothing before it.
     NoteOnOwnLine,
+    /// `caption "…"`, with nothing before it.
+    CaptionOnOwnLine,
+    /// `lock L  caption "…"`
+    CaptionWithoutEvent,
+    /// `A acquire  caption ""`
+    EmptyCaption,
+    /// More captions than a picture can number.
+    TooManyCaptions { most: usize },
     /// `A pause 15s (GC)`
     Remark { word: Quote },
     /// `A renew every 10s`

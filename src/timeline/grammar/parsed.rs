@@ -41,7 +41,7 @@ impl Parsed {
         &self.text
     }
 
-    /// Its title, its question, its notes, and what can be dragged.
+    /// Its title, its question, its notes, its captions, and what can be dragged.
     #[doc(hidden)]
     #[must_use]
     pub fn figure(&self) -> &Figure {

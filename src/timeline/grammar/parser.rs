@@ -4,7 +4,7 @@ use super::{
     cursor::Cursor,
     error::{Diagnostic, ParseError, Severity, sort_diagnostics},
     expect::parse_expect,
-    figure::{is_figure_line, parse_figure_line, take_drag_marks, take_notes},
+    figure::{caption_errors, is_figure_line, parse_figure_line, take_drag_marks, take_remarks},
     goal::parse_goal,
     header::{is_header_line, parse_header},
     parsed::Parsed,
@@ -74,7 +74,7 @@ impl<'t> Parser<'t> {
         lines: &mut [SourceLine],
         completing: Option<&CompletionRecorder>,
     ) {
-        take_notes(self.text, lines, &mut self.figure);
+        take_remarks(self.text, lines, &mut self.figure);
         let cursors = (0..)
             .zip(&*lines)
             .map(|(number, line)| Cursor::new(self.text, line, number, completing));
@@ -94,6 +94,13 @@ impl<'t> Parser<'t> {
                 goals.push(cursor);
             } else {
                 statements.push(cursor);
+            }
+        }
+
+        let numbers: Vec<u32> = statements.iter().map(|cursor| cursor.peek().line).collect();
+        for error in caption_errors(&self.figure.captions, &numbers) {
+            if !self.has_too_many_errors() {
+                self.diagnostics.push(error);
             }
         }
 

@@ -202,7 +202,9 @@ impl Habit {
             Self::NameNeedsQuotes { .. } | Self::KeywordAsWorker => Code::BadName,
             Self::TextNeedsQuotes { .. } => Code::UnknownStatement,
             Self::Mermaid => Code::WrongArrow,
-            Self::NoteOnOwnLine => Code::MissingAction,
+            Self::NoteOnOwnLine | Self::CaptionOnOwnLine => Code::MissingAction,
+            Self::EmptyCaption => Code::MissingValue,
+            Self::CaptionWithoutEvent | Self::TooManyCaptions { .. } => Code::Leftover,
             Self::Remark { .. }
             | Self::Watchdog { .. }
             | Self::TokenSynonym { .. }

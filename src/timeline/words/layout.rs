@@ -1,6 +1,7 @@
 //! Puts the canonical spaces between the words of one line.
 
 use super::{
+    keywords::REMARKS,
     lexer::{PieceKind, lex},
     names::is_ordinal,
 };
@@ -95,7 +96,7 @@ impl<'t> LineLayout<'t> {
             PieceKind::Comment => 2,
             PieceKind::Comma | PieceKind::Mark => 0,
             _ if is_tight && (word == "=" || before == "=") => 0,
-            _ if word == "note"
+            _ if REMARKS.contains(&word)
                 && matches!(self.words.get(place + 1), Some((PieceKind::Quoted, _))) =>
             {
                 2

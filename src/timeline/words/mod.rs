@@ -28,7 +28,8 @@ pub(crate) use duration::{
 };
 pub(crate) use edit::merge_edits;
 pub(crate) use keywords::{
-    CLAIMS, FIRST_WORDS, FROM_READ, GOALS, UNSUPPORTED, WATCHDOG, is_claim, is_like_a_keyword,
+    CLAIMS, FIRST_WORDS, FROM_READ, GOALS, REMARKS, UNSUPPORTED, WATCHDOG, is_claim,
+    is_like_a_keyword,
 };
 pub(crate) use layout::{LineLayout, format_line};
 pub(crate) use lexer::{arrow_len, comment_text, is_wrong_arrow, lex, quoted_text};

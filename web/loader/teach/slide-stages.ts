@@ -76,6 +76,8 @@ export class SlideStages {
     }
     // This button stops playing or, after a change, restores the story that the other sentences are about.
     await this.#press(".fl-back");
+    // A restored figure with captions is empty.
+    await this.#press(".fl-show-all");
     if (stage.kind === "question") await this.#pressStep(0);
   }
 

@@ -1,7 +1,7 @@
 // The element. It only reads its own content, and draws in a shadow root, so that frameworks can own the rest.
 
-import type { FencelabChange, FencelabFailure, FencelabTimeline } from "fencelab/element";
-import type { Island } from "fencelab-element/element.js";
+import type { FencelabChange, FencelabFailure, FencelabStep, FencelabTimeline } from "fencelab/element";
+import type { ElementFigure } from "fencelab-element/element.js";
 import css from "fencelab-element/style.txt";
 import { warnOfAttribute } from "../../loader/frame/options";
 import { isEager, setStatus } from "../../loader/frame/status";
@@ -24,18 +24,24 @@ const STYLE = new ShadowStyle(css, "fl-card");
 // In pixels. The figure measures its place right after it has been drawn.
 const FIRST_WIDTH = 720;
 
-export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
+export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "step"> {
   static observedAttributes = ["text", "lang", "theme", "loading", "verdict", ...OPTIONS];
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #card = make("div", "fl-card");
   readonly #content = make("slot");
   readonly #pasted = new PastedBlock(this);
-  #figure: Island | undefined;
+  #figure: ElementFigure | undefined;
   // What a script has set, if anything.
   #assignedText: string | undefined;
   // What the reader has made of it.
   #changedText: string | undefined;
+  // Whether the reader has made that by typing.
+  #isRetold = false;
+  // The step that a script has asked for, until a figure shows it.
+  #requestedStep: number | null | undefined;
+  // What the figure has last reported.
+  #shownStep: FencelabStep | undefined;
   // All that the figure was drawn from. If this stays the same, so does the figure, with its focus.
   #drawnFrom: string | undefined;
   // Why the card shows a message instead.
@@ -51,6 +57,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     if (!CAN_DRAW) return;
     fillRoot(this.#root, this.#card, this.#applyTheme);
     this.#card.addEventListener("fencelab-change", this.#reportChange);
+    this.#card.addEventListener("fencelab-step", this.#reportStep);
     this.#card.addEventListener("click", this.#keepFocus);
     // While a page is being parsed, an element gets its content after it has been connected.
     const content = new MutationObserver(() => void this.#update());
@@ -69,8 +76,19 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     else this.#redraw();
   }
 
+  get step(): number | null {
+    if (this.#requestedStep !== undefined) return this.#requestedStep;
+    return this.#shownStep?.step ?? null;
+  }
+
+  set step(step: number | null | undefined) {
+    this.#requestedStep = stepNumber(step);
+    if (this.#isCurrent) this.#showRequestedStep();
+  }
+
   connectedCallback(): void {
     adoptProperty(this, "text");
+    adoptProperty(this, "step");
     addEventListener("fencelab-panic", this.#showPanic);
     addEventListener("beforeprint", this.#showStill);
     this.#applyTheme();
@@ -90,7 +108,26 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
 
     if (name === "theme") this.#applyTheme();
     else if (name === "text") this.text = value;
-    else if (name !== "verdict") void this.#update();
+    else if (name === "verdict") this.#applyVerdict(value?.toLowerCase() === "hidden");
+    else void this.#update();
+  }
+
+  #applyVerdict(isHidden: boolean): void {
+    this.#card.classList.toggle("fl-untold", isHidden);
+    this.#figure?.hide_outcome(isHidden);
+  }
+
+  // A figure reports once it has started, and only then is the number of its steps known.
+  #showRequestedStep(): void {
+    if (this.#requestedStep === undefined || !this.#figure || !this.#shownStep) return;
+    const { count } = this.#shownStep;
+    const step = this.#requestedStep === null || count === 0 ? null : Math.min(this.#requestedStep, count);
+    this.#figure.show_step(step);
+    // Until Yew has drawn it, `step` already has the new number.
+    this.#requestedStep = step;
+    setTimeout(() => {
+      if (this.#requestedStep === step && this.#shownStep) this.#requestedStep = undefined;
+    });
   }
 
   get #authorText(): string {
@@ -136,6 +173,9 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     if (this.isConnected) this.#pasted.read(module, this.#authorText);
     if (this.isConnected && (this.#isCurrent || this.#waitsForTurn(module))) return;
     if (this.#inputs !== this.#drawnFrom) this.#changedText = undefined;
+    // An element that's put back stays at its step.
+    else if (this.#requestedStep === undefined) this.#requestedStep = this.#shownStep?.step;
+    this.#shownStep = undefined;
     this.#failure = undefined;
     this.#drawnFrom = this.#inputs;
     this.#figure?.destroy();
@@ -205,7 +245,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     try {
       const width = place.clientWidth || FIRST_WIDTH;
       const text = this.#pasted.inside(this.#authorText);
-      this.#figure = module.mount_element(place, this, text, this.#changedText, this.#isChinese, width);
+      this.#figure = module.mount_element(place, this, text, this.#changedText, this.#isRetold, this.#isChinese, width);
     } catch (error) {
       if (!Array.isArray(error)) throw error;
       if (this.#assignedText === undefined && hasParagraphs(this)) this.#showSwallowed(error);
@@ -250,6 +290,28 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text"> {
     // The figure also speaks up when its handle was only touched.
     if (detail.text === this.#pasted.inside(this.text)) return;
     this.#changedText = detail.text;
+    this.#isRetold = this.#card.querySelector(".fl-retold") !== null;
     this.dispatchEvent(new CustomEvent("change", { detail, bubbles: true }));
   };
+
+  readonly #reportStep = (event: Event): void => {
+    const { step, count, caption } = (event as CustomEvent<FencelabStep>).detail;
+    const before = this.#shownStep;
+    const detail = { step: step ?? null, count, caption: caption ?? null };
+    this.#shownStep = detail;
+    if (!before) {
+      this.#showRequestedStep();
+      return;
+    }
+    if (detail.step === this.#requestedStep) this.#requestedStep = undefined;
+    if (detail.step !== before.step) this.dispatchEvent(new CustomEvent("fencelab-step", { detail, bubbles: true }));
+  };
+}
+
+// A slide's number may come from an attribute or an address, as a text.
+function stepNumber(step: number | null | undefined): number | null {
+  if (step === null || step === undefined) return null;
+  const number = Math.trunc(Number(step));
+  if (Number.isNaN(number)) throw new TypeError(`step must be a number or null, not ${JSON.stringify(step)}`);
+  return Math.max(0, number);
 }

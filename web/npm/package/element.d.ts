@@ -9,6 +9,16 @@ export interface FencelabChange {
   outcome: Outcome["kind"];
 }
 
+/** The step that a figure with captions shows. */
+export interface FencelabStep {
+  /** From 1. It's 0 for the empty picture, and `null` for the whole one, as after a drag. */
+  step: number | null;
+  /** How many steps the figure has. */
+  count: number;
+  /** What that step says. */
+  caption: string | null;
+}
+
 /** Why an element doesn't work. */
 export interface FencelabFailure {
   /** Only `<fencelab-figure>` reports `"not-found"`. */
@@ -21,6 +31,11 @@ export interface FencelabFailure {
 export interface FencelabTimeline extends HTMLElement {
   /** The timeline, with the reader's changes. Setting it shows another one. */
   text: string;
+  /**
+   * The step that a figure with captions shows: 0 for the empty picture, and `null` for the whole one. Setting it shows
+   * that step, or the last one if the number is too high.
+   */
+  step: number | null;
   addEventListener(
     type: "change",
     listener: (this: FencelabTimeline, event: CustomEvent<FencelabChange>) => unknown,
@@ -76,7 +91,9 @@ export interface FencelabAttributes {
   fixed?: string | undefined;
   /** The label of the button that shows it. */
   fix?: string | undefined;
-  /** Hides the sentence with the outcome. */
+  /** Adds "Edit", which opens the text. */
+  editable?: boolean | "" | undefined;
+  /** Hides the outcome, the store's answers, the slider's colours and the captions. */
   verdict?: "hidden" | undefined;
   /** `"eager"` starts a figure at once, however far it is from the reader. */
   loading?: "eager" | "lazy" | undefined;
@@ -88,6 +105,8 @@ declare global {
     "fencelab-ready": CustomEvent<null>;
     /** The element shows what went wrong. Its `data-fencelab-status` is `"failed"`. */
     "fencelab-failed": CustomEvent<FencelabFailure>;
+    /** A figure with captions shows another step. */
+    "fencelab-step": CustomEvent<FencelabStep>;
   }
 
   interface HTMLElementTagNameMap {

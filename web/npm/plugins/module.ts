@@ -17,6 +17,7 @@ export interface Poster {
   title: string | null;
   task: string;
   authorsTask: string | null;
+  captions: string[];
   outcome: string[];
   otherOutcomes: string[][];
   svg: Element;

@@ -1,5 +1,5 @@
 // Lays out what the element shows until it starts. Each row is as high as that of the live figure, so nothing moves then.
-// The measures are those of web/styles/figure.css and web/npm/element/element.css; a browser test compares the heights.
+// The measures are those of web/styles/figure.css, web/styles/case.css and web/npm/element/element.css; a browser test compares the heights.
 
 import type { Element, ElementContent } from "hast";
 import { element } from "./hast";
@@ -20,6 +20,13 @@ const RULES = "display:flex;flex-wrap:wrap;column-gap:6.4px;font-size:14px";
 const RULE = "box-sizing:border-box;min-height:44px;padding:7.4px 14.6px";
 const BUTTONS = "height:48.8px";
 
+// A style attribute can't have a container query. These two columns wrap below 736 pixels, as the live ones do.
+const COLUMNS = "display:flex;flex-wrap:wrap;align-items:flex-start";
+const COLUMN = "flex-basis:calc((736px - 100%) * 999);min-width:0";
+const STEPS = "margin:0;padding:0 0 30.2px 44px;list-style:decimal";
+const STEP = "display:list-item;margin:0;box-sizing:border-box;min-height:44px;padding:9.6px 6.4px 8px 0;line-height:1.5";
+const BELOW_PICTURE = "display:grid;margin-block:4.8px;font-size:14px";
+
 // Lets a line break between two phrases, as `<wbr>` does.
 const BREAK = "\u200b";
 
@@ -32,16 +39,34 @@ export function posterView(poster: Poster, isChinese: boolean, hidesOutcome: boo
   const sentence = withWholeNames(poster.outcome.join(isChinese ? BREAK : ""));
   const outcome = hidesOutcome ? spaceFor(sentence, OUTCOME) : element("div", { style: OUTCOME }, sentence);
   const others = poster.otherOutcomes.map((phrases) => spaceFor(withWholeNames(phrases.join(BREAK)), OUTCOME));
-  return element(
-    "div",
-    { style: isChinese ? `${CARD};line-break:strict` : CARD },
-    ...title,
-    element("div", { style: TASKS }, ...task, spaceFor(poster.task, TASK)),
-    element("div", { style: OUTCOMES }, outcome, ...others),
-    picture(poster.svg, hidesOutcome ? poster.task : poster.outcome.join("")),
+  const card = { style: isChinese ? `${CARD};line-break:strict` : CARD };
+  const tasks = [...task, spaceFor(poster.task, TASK)];
+  const drawing = picture(poster.svg, hidesOutcome ? poster.task : poster.outcome.join(""));
+  const controls = [
     element("div", { style: RULES }, ...poster.rules.map((label) => spaceFor(label, RULE))),
     element("div", { style: BUTTONS }),
+  ];
+  if (poster.captions.length === 0) {
+    const outcomes = element("div", { style: OUTCOMES }, outcome, ...others);
+    return element("div", card, ...title, element("div", { style: TASKS }, ...tasks), outcomes, drawing, ...controls);
+  }
+
+  // Below its picture, the live figure repeats each step but the last.
+  const repeated = poster.captions.slice(0, -1).map((caption) => spaceFor(caption, `${TASK};text-indent:29px`));
+  const figure = element(
+    "div",
+    { style: `flex-grow:6;${COLUMN}` },
+    element("div", { style: `${OUTCOMES};font-size:18.4px` }, outcome, ...others),
+    drawing,
+    element("div", { style: BELOW_PICTURE }, ...tasks, ...repeated),
+    ...controls,
   );
+  return element("div", card, ...title, element("div", { style: COLUMNS }, stepList(poster.captions), figure));
+}
+
+function stepList(captions: string[]): Element {
+  const items = captions.map((caption) => element("li", { style: STEP }, caption));
+  return element("div", { style: `flex-grow:4;${COLUMN}` }, element("ol", { style: STEPS }, ...items));
 }
 
 // The picture keeps its height in a place of any width, as the live one does. It also keeps its own font: without

@@ -15,7 +15,7 @@ mod surface;
 mod ui;
 
 pub use explorer::{ExplorerData, ExplorerIsland, Start};
-pub use figures::{ConnectionsData, FigureProps};
+pub use figures::{ConnectionsData, FigureProps, StepRequest};
 #[cfg(feature = "csr")]
 pub use islands::figure::warm_up::warm_up;
 pub use islands::{

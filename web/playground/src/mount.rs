@@ -2,16 +2,16 @@
 
 use crate::{
     ExplorerData, ExplorerIsland, FigureIsland, FigureProps, Given, LabIsland, LabProps, LevelData,
-    LevelIsland, surface::viewport::WIDTH, ui::props::read,
+    LevelIsland, StepRequest, surface::viewport::WIDTH, ui::props::read,
 };
 use fencelab::wording::Lang;
-use fencelab_diagram::controls::{Mistake, element_setup, element_warnings};
+use fencelab_diagram::controls::{Mistake, element_setup, element_warnings, text_mistakes};
 use js_sys::Array;
 use serde::de::DeserializeOwned;
-use std::sync::Once;
+use std::{rc::Rc, sync::Once};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
-use yew::{AppHandle, BaseComponent, Renderer};
+use yew::{AppHandle, BaseComponent, Callback, Renderer};
 
 /// A mounted island. It runs until it is destroyed.
 #[wasm_bindgen]
@@ -97,8 +97,34 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
     Ok(Island(Box::new(start::<FigureIsland>(element, props.with_steps(steps)))))
 }
 
+/// The figure of the npm package's element. It runs until it is destroyed.
+pub struct ElementFigure {
+    app: AppHandle<FigureIsland>,
+    props: FigureProps,
+}
+
+impl ElementFigure {
+    /// Unmounts the figure and removes its elements from the page.
+    pub fn destroy(self) {
+        self.app.destroy();
+    }
+
+    /// Shows a step of a narrated figure. 0 is the empty picture, and `None` the whole one.
+    pub fn show_step(&mut self, step: Option<usize>) {
+        let serial = self.props.requested_step.map_or(0, |last| last.serial.wrapping_add(1));
+        self.props.requested_step = Some(StepRequest { step, serial });
+        self.app.update(self.props.clone());
+    }
+
+    /// Hides the outcome or shows it again, and keeps what the reader has changed.
+    pub fn hide_outcome(&mut self, is_hidden: bool) {
+        Rc::make_mut(&mut self.props.setup).hides_outcome = is_hidden;
+        self.app.update(self.props.clone());
+    }
+}
+
 /// Mounts in `root` the figure of the npm package's element `host`, with that element's attributes. `now` is
-/// what the reader had made of `text`.
+/// what the reader had made of `text`, and `is_retold` says whether by typing.
 ///
 /// # Errors
 /// The author's mistakes, as an array of `[message, line, help]`.
@@ -107,9 +133,10 @@ pub fn mount_element(
     host: &Element,
     text: String,
     now: Option<String>,
+    is_retold: bool,
     is_chinese: bool,
     width: f64,
-) -> Result<Island, JsValue> {
+) -> Result<ElementFigure, JsValue> {
     announce_panics();
     let lang = if is_chinese { Lang::Zh } else { Lang::En };
     let setup = element_setup(&text, &|name| host.get_attribute(name), lang);
@@ -117,9 +144,15 @@ pub fn mount_element(
     for Mistake { message, line, help } in element_warnings(&text, lang) {
         web_sys::console::warn_1(&format!("<fencelab-timeline>: {message}\n{line}\n{help}").into());
     }
+
+    // React and Vue may write `editable={false}` as a text.
+    let is_editable = host.get_attribute("editable").is_some_and(|value| value != "false");
+    let find_mistakes =
+        is_editable.then(|| Callback::from(move |text: String| text_mistakes(&text, lang)));
     // Its shadow root keeps it apart from other figures, so it needs no name.
-    let props = FigureProps { width, now, ..FigureProps::new("", "", &text, setup, lang) };
-    Ok(Island(Box::new(start::<FigureIsland>(root, props))))
+    let props = FigureProps::new("", "", &text, setup, lang);
+    let props = FigureProps { width, now, is_retold, find_mistakes, ..props };
+    Ok(ElementFigure { app: start::<FigureIsland>(root, props.clone()), props })
 }
 
 fn mistakes_for_script(mistakes: Vec<Mistake>) -> JsValue {

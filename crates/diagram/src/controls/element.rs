@@ -4,7 +4,7 @@ use super::{Setup, options::FigureOptions, planned};
 use fencelab::{
     program::{is_program, timeline_pitfalls},
     say,
-    timeline::{Diagnostic, Severity, parse},
+    timeline::{Diagnostic, Edit, Severity, parse},
     wording::Lang,
 };
 
@@ -26,6 +26,47 @@ impl From<String> for Mistake {
     fn from(message: String) -> Self {
         Self { message, ..Self::default() }
     }
+}
+
+/// A mistake in a text that a reader is editing.
+#[derive(Clone, PartialEq, Debug)]
+pub struct TextMistake {
+    /// What is wrong, and in which line.
+    pub message: String,
+    /// What to do about it.
+    pub help: String,
+    /// Whether the text runs all the same.
+    pub is_warning: bool,
+    /// The likely fix, with the label of its button.
+    pub repair: Option<(String, Edit)>,
+}
+
+/// The errors and warnings of a text in an element's text area.
+#[must_use]
+pub fn text_mistakes(text: &str, lang: Lang) -> Vec<TextMistake> {
+    let parsed = parse(text);
+    if !parsed.is_readable() && is_program(text) {
+        return vec![TextMistake {
+            message: say!(lang, zh: "这是程序（有`worker`），而图只能画时间线", en: "This is a program (it has `worker`), but a figure needs a timeline"),
+            help: say!(lang, zh: "每行写一个事件，例如`0s A acquire`", en: "write one event in each line, as in `0s A acquire`"),
+            is_warning: false,
+            repair: None,
+        }];
+    }
+
+    let mistakes = parsed.diagnostics.iter().map(|diagnostic| TextMistake {
+        message: with_line_number(diagnostic, lang),
+        help: diagnostic.help(lang),
+        is_warning: diagnostic.severity == Severity::Warning,
+        repair: diagnostic.fix_label(lang).zip(diagnostic.fix.clone()),
+    });
+    mistakes.collect()
+}
+
+fn with_line_number(diagnostic: &Diagnostic, lang: Lang) -> String {
+    let number = diagnostic.line + 1;
+    let what = diagnostic.message(lang);
+    say!(lang, zh: "第{number}行：{what}", en: "Line {number}: {what}")
 }
 
 /// The setup of an element with this text and these attributes.
@@ -73,9 +114,8 @@ fn check_text(text: &str, prefix: &str, lang: Lang) -> Result<(), Vec<Mistake>> 
     }
     let mut mistakes = Vec::new();
     for diagnostic in parsed.diagnostics.iter().filter(|found| found.severity == Severity::Error) {
-        let (number, what) = (diagnostic.line + 1, diagnostic.message(lang));
         mistakes.push(Mistake {
-            message: say!(lang, zh: "{prefix}第{number}行：{what}", en: "{prefix}Line {number}: {what}"),
+            message: format!("{prefix}{}", with_line_number(diagnostic, lang)),
             line: parsed.whole_line(diagnostic.line).of(text).trim().to_owned(),
             help: help(diagnostic, lang),
         });
@@ -123,7 +163,10 @@ fn read_attributes(
     };
     let chosen = options.setup(text).map_err(|words| words.in_lang(lang).to_owned())?;
     let wants_buttons = chosen.accepts.as_ref().is_some_and(|rules| !rules.is_empty());
-    let setup = planned(text, Setup { is_standalone: true, ..chosen });
+    let hides_outcome =
+        attribute("verdict").is_some_and(|value| value.eq_ignore_ascii_case("hidden"));
+    let setup =
+        planned(text, Setup { is_standalone: true, uses_captions: true, hides_outcome, ..chosen });
     if wants_buttons && setup.fix.is_none() && setup.store.is_none() {
         return Err(say!(lang,
             zh: "accepts：时间线里没有存储，先加一行`store S`",

@@ -14,7 +14,7 @@ mod sweep;
 mod switch;
 
 pub use band::Band;
-pub use element::{Mistake, element_setup, element_warnings};
+pub use element::{Mistake, TextMistake, element_setup, element_warnings, text_mistakes};
 pub use figure::{Act, Figure, steps};
 pub use gesture::Gesture;
 pub use options::{FigureOptions, missing_name};

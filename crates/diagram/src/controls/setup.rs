@@ -45,6 +45,9 @@ pub struct Setup {
     /// What a question's fix promises. It's the headline of every outcome, since the build has checked that it holds.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub promise: String,
+    /// Whether the text's captions are its steps. A quiz's pictures do without, since a caption may tell the answer.
+    #[serde(rename = "captions", skip_serializing_if = "std::ops::Not::not")]
+    pub uses_captions: bool,
     /// The event of each step, if the figure is a case.
     #[serde(skip)]
     pub steps: Vec<EventId>,

@@ -14,7 +14,7 @@ pub use figure_axis::FigureAxis;
 pub use skips::Moment;
 pub use strips::Strip;
 
-use crate::story::{Lane, lane_of, lane_of_place, lanes_of};
+use crate::story::{Captions, Lane, lane_of, lane_of_place, lanes_of};
 use fencelab::{
     Run,
     ids::StoreId,
@@ -95,7 +95,7 @@ pub struct Layout {
     pub height: f64,
     /// The lanes from top to bottom.
     pub strips: Vec<Strip>,
-    /// The title and the question. A figure has them outside its diagram.
+    /// The title, the question and perhaps the captions. A figure has them outside its diagram.
     pub heading: Vec<HeadingLine>,
     /// The author's notes, in text order.
     pub notes: Vec<NoteBox>,
@@ -144,7 +144,12 @@ impl Layout {
     /// a lock go up and writes go down.
     #[must_use]
     pub fn new(parsed: &Parsed, run: &Run, view: View, end: Ms) -> Self {
-        let heading = notes::heading(parsed, view.width.max(WIDTH_MIN) - 4.0);
+        let text_width = view.width.max(WIDTH_MIN) - 4.0;
+        let mut heading = notes::heading(parsed, text_width);
+        // On paper and in a file, nobody can step through the captions.
+        if view.all {
+            heading.extend(notes::caption_list(&Captions::of(parsed, run), text_width));
+        }
         let mut layout = Self::stacked(parsed, run, view, Spacing::Wide, heading, None);
         for spacing in [Spacing::Usual, Spacing::Tight] {
             if !view.all && layout.height + TRACK_FOOT > view.height {

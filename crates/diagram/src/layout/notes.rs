@@ -2,7 +2,7 @@
 //! goes by the text alone, so that lanes hold still during a drag.
 
 use super::wrap::wrap;
-use crate::story::Lane;
+use crate::story::{Captions, Lane};
 use fencelab::{
     ids::{ClientId, LockId, StoreId},
     printable::visible,
@@ -28,6 +28,10 @@ const POINTER: f64 = 5.0;
 /// A phone has room for this. Wider screens get no more, so that a figure is as high as its poster everywhere.
 const WIDTH_MAX: f64 = 296.0;
 const LINES_MAX: usize = 6;
+/// The room for a step's number, in front of its caption.
+pub const NUMBER_WIDTH: f64 = 24.0;
+/// A heading's regular letters are this many times as wide as others.
+const CAPTION_SCALE: f64 = 1.1;
 /// Each of this many notes of a lane has a row of its own. Further ones share those rows.
 const ROWS_MAX: usize = 8;
 
@@ -49,18 +53,43 @@ pub struct NoteBox {
 pub struct HeadingLine {
     /// What it says.
     pub words: String,
-    /// Whether it's a part of the title, and not of the question.
-    pub is_title: bool,
+    /// What it's a part of.
+    pub part: HeadingPart,
+}
+
+/// What a line above the lanes belongs to.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum HeadingPart {
+    /// The text's `title`.
+    Title,
+    /// The text's `ask`.
+    Question,
+    /// A caption. Its first line has the number of its step.
+    Caption(Option<u32>),
 }
 
 /// The title and the question, in lines of this width.
 pub(super) fn heading(parsed: &Parsed, width: f64) -> Vec<HeadingLine> {
     let figure = parsed.figure();
     let mut lines = Vec::new();
-    for (text, is_title) in [(&figure.title, true), (&figure.ask, false)] {
-        let width = if is_title { width / TITLE_SCALE } else { width };
+    for (text, part) in [(&figure.title, HeadingPart::Title), (&figure.ask, HeadingPart::Question)]
+    {
+        let width = if part == HeadingPart::Title { width / TITLE_SCALE } else { width };
         let wrapped = wrap(&visible(text.as_deref().unwrap_or_default()), width, LINES_MAX);
-        lines.extend(wrapped.into_iter().map(|words| HeadingLine { words, is_title }));
+        lines.extend(wrapped.into_iter().map(|words| HeadingLine { words, part }));
+    }
+    lines
+}
+
+/// The numbered list of the captions, in lines of this width.
+pub(super) fn caption_list(captions: &Captions, width: f64) -> Vec<HeadingLine> {
+    let width = (width - NUMBER_WIDTH) / CAPTION_SCALE;
+    let mut lines = Vec::new();
+    for (number, text) in (1..).zip(&captions.texts) {
+        for (place, words) in wrap(text, width, usize::MAX).into_iter().enumerate() {
+            let part = HeadingPart::Caption((place == 0).then_some(number));
+            lines.push(HeadingLine { words, part });
+        }
     }
     lines
 }

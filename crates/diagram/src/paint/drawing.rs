@@ -2,7 +2,7 @@
 
 use super::{Canvas, shape::Shape};
 use crate::{
-    controls::{Slider, pick_slider, with_room_for_change},
+    controls::{Slider, pick_slider, steps, with_room_for_change},
     layout::{Layout, View},
     story::{Reveal, Story},
 };
@@ -21,7 +21,9 @@ pub fn drawing(text: &str, lang: Lang, width: u32, has_slider: bool) -> Shape {
         }
         None => Layout::new(&story.parsed, &story.run, view, still_end(story)).without_track(),
     };
+    let step_numbers = steps::of_captions(story, None);
     let mut canvas = Canvas::new(story, &slider, &layout, lang, Reveal::All);
+    canvas.step_numbers = &step_numbers;
     canvas.track_end = slider.limits.map_or(layout.end, |(_, last)| last.min(layout.end));
     super::view(&canvas)
 }

@@ -11,6 +11,7 @@ mod target;
 #[cfg(test)]
 mod tests;
 mod track;
+mod untold;
 
 pub use drawing::drawing;
 pub use editing::{Controls, Spot};

@@ -1,10 +1,13 @@
 //! Draws the picture of a figure, a question or a level: the diagram, and perhaps a grip.
 
 use crate::{
-    controls::{Slider, steps::StepNumber},
+    controls::{
+        Figure, Slider,
+        steps::{self, StepNumber},
+    },
     layout::{Axis, Layout},
-    paint::{self, Canvas, Grip, shape::Shape},
-    story::{Reveal, Story},
+    paint::{self, Canvas, Grip, shape::Shape, untold::without_results},
+    story::{Reveal, Revealed, Story},
 };
 use fencelab::{sim::EventId, time::Ms, wording::Lang};
 
@@ -43,6 +46,30 @@ pub fn view(scene: &Scene) -> Shape {
     }
     let grip = scene.grip.as_ref().map(|grip| grip.view(&canvas));
     paint::view(&canvas).with_all(grip)
+}
+
+/// Draws a figure as it is now, `layout` being that of its story. A static one has no grip.
+pub fn of_figure(figure: &Figure, layout: &Layout, lang: Lang, is_static: bool) -> Shape {
+    // The last step shows the whole run, as the answer to a guess does in the end.
+    let is_at_end = steps::is_at_end(figure);
+    let revealed = if is_at_end { Some(Revealed::All) } else { figure.revealed };
+    let reveal = match figure.playing {
+        Some(playing) if !is_at_end => Reveal::SoFar(playing.frame),
+        _ => revealed.map_or(Reveal::All, Revealed::reveal),
+    };
+
+    let picture = view(&Scene {
+        story: &figure.story,
+        slider: &figure.slider,
+        layout,
+        lang,
+        grip: Grip::of(figure, lang, is_static),
+        reveal,
+        spotlight: revealed.and_then(|revealed| revealed.spotlight(&figure.story)),
+        outdated_from: figure.outdated_from(),
+        step_numbers: &steps::numbers(figure),
+    });
+    if figure.setup.hides_outcome { without_results(picture) } else { picture }
 }
 
 /// Draws a run in which nothing can be dragged, so that its axis may skip time.

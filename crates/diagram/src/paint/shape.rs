@@ -151,6 +151,20 @@ impl Shape {
         self
     }
 
+    /// Removes each shape in it, at any depth, for which `is_unwanted` holds.
+    pub(super) fn prune(&mut self, is_unwanted: fn(&ShapeData) -> bool) {
+        self.0.children.retain(|child| !is_unwanted(child.data()));
+        for child in &mut self.0.children {
+            child.prune(is_unwanted);
+        }
+    }
+
+    /// Moves all its children into a group with this class.
+    pub(super) fn grouped(mut self, class: &'static str) -> Self {
+        let children = std::mem::take(&mut self.0.children);
+        self.with(group().class(class).with_all(children))
+    }
+
     /// What it consists of.
     #[must_use]
     pub fn data(&self) -> &ShapeData {

@@ -1,6 +1,7 @@
 //! What a run means for a reader: how it ends, which lanes it has, and in which order it's told.
 
 mod articles;
+mod captions;
 mod denial;
 mod equal_tokens;
 mod lanes;
@@ -15,6 +16,7 @@ mod unmoved_write;
 mod uuids;
 
 pub use articles::{names_with_articles, without_article};
+pub use captions::Captions;
 pub use lanes::{Lane, lane_of, lane_of_place, lanes_of};
 pub use one_run::{is_one_run, one_run_comment};
 pub(crate) use playback::stop_events;
@@ -61,6 +63,8 @@ pub struct Story {
     pub run: Run,
     /// What to tell first about the run.
     pub headline: Headline,
+    /// The steps that its captions make.
+    pub captions: Captions,
     /// The drag handles.
     pub handles: Vec<Handle>,
     /// The stops for keyboard control, sorted by time.
@@ -135,6 +139,7 @@ impl Story {
             if other_text.is_some() { Vec::new() } else { handles(&parsed.timeline, &run) };
         let (stops, headline) = (stops(&run, &handles), Headline::of(&parsed, &run));
         Self {
+            captions: Captions::of(&parsed, &run),
             parsed,
             other_text,
             run,
@@ -146,6 +151,12 @@ impl Story {
             draws_formulas: false,
             given_names: Vec::new(),
         }
+    }
+
+    /// What "Play" tells: its captions or, without any, each event that matters.
+    #[must_use]
+    pub fn narration(&self) -> Narration<'_> {
+        Narration { run: &self.run, steps: &self.captions.events }
     }
 
     /// A token, if tokens are drawn.

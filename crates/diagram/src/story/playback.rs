@@ -26,11 +26,6 @@ pub struct Narration<'a> {
 }
 
 impl<'a> Narration<'a> {
-    /// Stops at each event that matters.
-    pub fn without_steps(run: &'a Run) -> Self {
-        Self { run, steps: &[] }
-    }
-
     fn events(self) -> Vec<&'a Event> {
         if self.steps.is_empty() {
             return stop_events(self.run).collect();
@@ -89,10 +84,19 @@ impl Playback {
     }
 
     /// Plays from the first stop that isn't among this many events. `None` if there's none.
-    pub fn after(seen: usize, run: &Run) -> Option<Self> {
-        let stops = stops(Narration::without_steps(run), false);
+    pub fn after(seen: usize, narration: Narration) -> Option<Self> {
+        let stops = stops(narration, false);
         let place = stops.iter().position(|stop| stop.event.id.index() >= seen)?;
-        Some(Self::at(run, &stops[place], place, 0))
+        Some(Self::at(narration.run, &stops[place], place, 0))
+    }
+
+    /// Waits before anything has happened. The stores have their first values.
+    #[must_use]
+    pub fn at_start(run: &Run) -> Self {
+        let is_given = |event: &&Event| matches!(event.kind, EventKind::InitialRow { .. });
+        let told = run.events.iter().take_while(is_given).count();
+        let frame = Frame { now: Ms::ZERO, told, travelled: 0.0 };
+        Self { frame, about: None, is_paused: true, stop: 0, elapsed: 0 }
     }
 
     /// Waits at the next stop.

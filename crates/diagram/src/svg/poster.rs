@@ -4,11 +4,7 @@ use super::markup;
 use crate::{
     controls::{Figure, Setup},
     layout::FigureAxis,
-    paint::{
-        Grip,
-        scene::{self, Scene},
-    },
-    story::Reveal,
+    paint::scene,
 };
 use fencelab::{printable::visible, wording::Lang};
 use fencelab_lesson::phrases;
@@ -22,6 +18,8 @@ pub struct Poster {
     pub task: String,
     /// The part of `task` that the author wrote. Ours asks the reader to drag, which needs scripts.
     pub authors_task: Option<String>,
+    /// The sentence of each numbered step.
+    pub captions: Vec<String>,
     /// The sentence with the outcome, in phrases. A Chinese one wraps only between them.
     pub outcome: Vec<String>,
     /// The same for each outcome that dragging passes through.
@@ -50,6 +48,7 @@ impl Poster {
             title: said.title.as_deref().map(visible),
             authors_task: if is_from_attributes { Some(task.clone()) } else { asked },
             task,
+            captions: figure.setup.step_texts.clone(),
             outcome: split(&figure.sentence(lang)),
             other_outcomes,
             svg: svg(&figure, lang, width),
@@ -63,16 +62,6 @@ fn split(sentence: &str) -> Vec<String> {
 }
 
 fn svg(figure: &Figure, lang: Lang, width: u32) -> String {
-    let scene = Scene {
-        story: &figure.story,
-        slider: &figure.slider,
-        layout: &FigureAxis::of(figure).layout(&figure.story, f64::from(width)),
-        lang,
-        grip: Grip::of(figure, lang, true),
-        reveal: Reveal::All,
-        spotlight: None,
-        outdated_from: None,
-        step_numbers: &[],
-    };
-    markup(&scene::view(&scene))
+    let layout = FigureAxis::of(figure).layout(&figure.story, f64::from(width));
+    markup(&scene::of_figure(figure, &layout, lang, true))
 }

@@ -169,7 +169,7 @@ fn its_names_are_used_in_sentences_and_not_in_the_text() {
 fn playing_stops_at_each_event_that_matters_and_ends() {
     let figure = figure(FIRST);
     let run = &figure.story.run;
-    let narration = Narration::without_steps(run);
+    let narration = Narration { run, steps: &[] };
     let played = |is_stepping| {
         let next = move |from: &Playback| Playback::play(Some(*from), narration, 33, is_stepping);
         std::iter::successors(Playback::play(None, narration, 0, is_stepping), next)

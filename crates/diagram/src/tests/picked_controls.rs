@@ -78,7 +78,11 @@ fn a_lesson_an_element_and_a_drawing_get_the_same_controls() {
     for text in [LATE, race, with_goal] {
         let in_element = element_setup(text, &|_| None, Lang::En).expect("it has no mistake");
         let in_lesson = planned(text, Setup::default());
-        assert_eq!(Setup { is_standalone: false, ..in_element }, in_lesson, "{text}");
+        assert_eq!(
+            Setup { is_standalone: false, uses_captions: false, ..in_element },
+            in_lesson,
+            "{text}"
+        );
 
         let on_page = Figure::new(text, Rc::new(in_lesson));
         assert_eq!(on_page.slider.limits, figure(text).slider.limits, "{text}");

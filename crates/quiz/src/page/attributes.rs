@@ -5,9 +5,9 @@ use crate::{markdown::fence::Word, mistake::Mistake};
 use fencelab_lesson::{Words, bilingual};
 
 const OF_QUIZ: [&str; 5] = ["id", "lang", "theme", "seed", "attempts"];
-const OF_FIGURE: [&str; 13] = [
+const OF_FIGURE: [&str; 14] = [
     "id", "lang", "theme", "ask", "say", "handle", "accepts", "store", "names", "fix", "fixed",
-    "verdict", "loading",
+    "verdict", "loading", "editable",
 ];
 
 /// What generators take for any code block. These only get a warning, since they decide nothing for a reader.
@@ -70,6 +70,10 @@ fn is_decoration(Word { name, value }: &Word, known: &[&str]) -> bool {
 }
 
 fn checked_value(name: &str, value: Option<&str>) -> Result<String, Words> {
+    if name == "editable" {
+        return flag_value(name, value);
+    }
+
     let may_be_empty = ["handle", "accepts", "ask", "say", "names"].contains(&name);
     let Some(value) = value.filter(|value| may_be_empty || !value.is_empty()) else {
         return Err(
@@ -104,15 +108,27 @@ fn checked_value(name: &str, value: Option<&str>) -> Result<String, Words> {
     ))
 }
 
+/// An attribute that counts by being there. Some generators write it as `editable=true`.
+fn flag_value(name: &str, value: Option<&str>) -> Result<String, Words> {
+    if value.is_none_or(|value| value.is_empty() || value.eq_ignore_ascii_case("true")) {
+        return Ok(String::new());
+    }
+    Err(bilingual!(
+        zh: "`{name}`不带值：只写`{name}`，不需要就删掉",
+        en: "`{name}` takes no value: write only `{name}`, or leave it out",
+    ))
+}
+
 fn unknown(Word { name, value }: &Word, known: &[&str]) -> Words {
     let meant = known.iter().find(|known| is_near(&name.to_lowercase(), known));
-    if let Some(meant) = meant.filter(|_| value.is_some()) {
+    if let Some(meant) = meant.filter(|meant| value.is_some() || **meant == "editable") {
         return bilingual!(
             zh: "没有叫`{name}`的属性，是不是`{meant}`？",
             en: "there is no attribute `{name}`. Do you mean `{meant}`?",
         );
     }
-    let known = known.join(", ");
+    let with_values: Vec<&str> = known.iter().copied().filter(|name| *name != "editable").collect();
+    let known = with_values.join(", ");
     bilingual!(
         zh: "没有叫`{name}`的属性。这个代码块可以写{known}，写法是`名字=值`。值里有空格时，两头都要加引号",
         en: "there is no attribute `{name}`. This block takes {known}, each as `name=value`. A value with spaces needs quotes at both ends",

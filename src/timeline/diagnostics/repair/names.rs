@@ -80,7 +80,7 @@ fn declared<'w>(line: &'w TypedLine) -> Option<&'w [TypedWord<'w>]> {
     }
     let ends_name = |word: &TypedWord| {
         word.kind == PieceKind::Operator
-            || word.spells("note")
+            || word.is_remark()
             || ALL_SETTINGS.iter().any(|settings| {
                 closest_match(word.text, settings).is_some() || word.is_any(settings)
             })

@@ -121,7 +121,7 @@ fn value(parsed: &Parsed, line: &TypedLine) -> Option<Repair> {
     let is_write = |word: &TypedWord| word.spells("write") || action_of(word.text) == Some("write");
     let rest = &line.words[2 + line.words.iter().skip(1).position(is_write)?..];
     let goes_on = |word: &&TypedWord| {
-        let is_keyword = word.is_any(&WRITE_OPTIONS) || word.spells("note") || is_claim(word.text);
+        let is_keyword = word.is_any(&WRITE_OPTIONS) || word.is_remark() || is_claim(word.text);
         word.kind != PieceKind::Arrow && !is_keyword
     };
 

@@ -1,11 +1,11 @@
-//! Finds the words that are meant for the reader of the picture: a title, a question or a note.
+//! Finds the words that are meant for the reader of the picture: a title, a question, a note or a caption.
 
 use super::{
     fix::Repair,
     typed::{TypedLine, TypedWord, after_colon, before_arrow, end_of, in_quotes, span_of},
 };
 use crate::timeline::{
-    grammar::{Code, Habit, Parsed},
+    grammar::{Code, Habit, Parsed, Problem},
     words::{Edit, PieceKind, Span, UNSUPPORTED, is_claim, quoted_text},
 };
 
@@ -29,22 +29,42 @@ pub(super) fn repair_headings(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repai
 /// Puts quotes around all that follows a keyword.
 fn without_quotes(parsed: &Parsed, keyword: &TypedWord, rest: &[TypedWord]) -> Option<Repair> {
     let words = after_colon(rest);
-    if words.first()?.kind == PieceKind::Quoted && quoted_text(words[0].text).is_some() {
+    let first = words.first()?;
+    if begins_with_quotation(words) {
         return None;
     }
+
     let span = span_of(words);
+    let typed = span.of(parsed.text());
+    if first.kind == PieceKind::Quoted {
+        let without_opening: String = typed.chars().skip(1).collect();
+        return Some(Repair::replacing(Problem::UnclosedQuote, span, in_quotes(&without_opening)));
+    }
     let problem = Habit::TextNeedsQuotes { word: keyword.text.into() }.into();
-    Some(Repair::replacing(problem, span, in_quotes(span.of(parsed.text()))))
+    Some(Repair::replacing(problem, span, in_quotes(typed)))
 }
 
-/// A note without quotes, without its keyword, or on a line of its own.
-pub(super) fn repair_notes(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair> {
+/// Whether the first of these words has both of its quotes.
+fn begins_with_quotation(words: &[TypedWord]) -> bool {
+    words
+        .first()
+        .is_some_and(|word| word.kind == PieceKind::Quoted && quoted_text(word.text).is_some())
+}
+
+/// The place of a line's `note` or `caption`. Of several, that's the first one without a quotation.
+fn remark_keyword(words: &[TypedWord]) -> Option<usize> {
+    let mut places = (0..words.len()).filter(|place| words[*place].is_remark());
+    let first = places.clone().next();
+    places.find(|place| !begins_with_quotation(after_colon(&words[place + 1..]))).or(first)
+}
+
+/// A note or a caption without quotes or on a line of its own, and a note without its keyword.
+pub(super) fn repair_remarks(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair> {
     let mut all = Vec::new();
     for (place, line) in lines.iter().enumerate() {
         let Some(error) = line.error else { continue };
         let is_at_error = |word: &TypedWord| word.span.end > error.span.start;
-        let keyword = line.words.iter().position(|word| word.spells("note"));
-        all.extend(match keyword {
+        all.extend(match remark_keyword(&line.words) {
             Some(keyword @ (0 | 1)) => on_own_line(parsed, line, keyword, &lines[..place]),
             Some(keyword) if is_at_error(&line.words[keyword]) => {
                 without_quotes(parsed, &line.words[keyword], &line.words[keyword + 1..])
@@ -59,7 +79,7 @@ pub(super) fn repair_notes(parsed: &Parsed, lines: &[TypedLine]) -> Vec<Repair> 
     all
 }
 
-/// `note "…"` or `5s A note "…"` moves to the end of the last line above that it can be about.
+/// `note "…"` or `5s A caption "…"` moves to the end of the last line above that it can be about.
 fn on_own_line(
     parsed: &Parsed,
     line: &TypedLine,
@@ -68,27 +88,39 @@ fn on_own_line(
 ) -> Option<Repair> {
     let words = after_colon(&line.words[keyword + 1..]);
     let typed = span_of(words).of(parsed.text());
-    let is_client =
-        parsed.timeline.lines.iter().any(|line| line.span.of(parsed.text()).starts_with("note "));
+    let (plain, habit) = if line.words[keyword].spells("note") {
+        ("note", Habit::NoteOnOwnLine)
+    } else {
+        ("caption", Habit::CaptionOnOwnLine)
+    };
+    let mut statements = parsed.timeline.lines.iter().map(|line| line.span.of(parsed.text()));
+    let is_client = statements.any(|statement| statement.split(' ').next() == Some(plain));
     if words.is_empty() || is_client {
         return None;
     }
 
     let is_about = |other: &&TypedLine| {
         let has_subject = other.words.first().is_some_and(|word| word.text == line.words[0].text);
-        other.error.is_none() && (keyword == 0 || has_subject)
+        let fits = plain == "note" || takes_caption(parsed, other.number);
+        other.error.is_none() && fits && (keyword == 0 || has_subject)
     };
 
     let mut edits = Vec::new();
     if let Some(other) = above.iter().rfind(is_about) {
-        let text = format!("  note {}", in_quotes(quoted_text(typed).unwrap_or(typed)));
+        let text = format!("  {plain} {}", in_quotes(quoted_text(typed).unwrap_or(typed)));
         edits.push(Edit { span: end_of(&other.words), text });
         let whole = Span { end: span_of(words).end, ..parsed.whole_line(line.number) };
         edits.push(Edit { span: whole, text: String::new() });
     }
 
-    let problem = Habit::NoteOnOwnLine.into();
-    Some(Repair { problem, span: line.words[keyword].span, edits })
+    Some(Repair { problem: habit.into(), span: line.words[keyword].span, edits })
+}
+
+/// Whether this line is a statement that has no caption yet.
+fn takes_caption(parsed: &Parsed, number: u32) -> bool {
+    let is_statement =
+        parsed.timeline.lines.binary_search_by_key(&number, |line| line.number).is_ok();
+    is_statement && parsed.figure().captions.iter().all(|caption| caption.line != number)
 }
 
 /// `pause 15s "GC"`, `pause 15s (GC)`, `-> rejected: old token`. The remark begins with the word at `start`.

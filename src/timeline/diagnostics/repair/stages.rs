@@ -10,7 +10,7 @@ use super::{
     names::repair_unquoted_names,
     nodes::repair_nodes,
     phrases::repair_phrases,
-    remarks::{repair_headings, repair_notes},
+    remarks::{repair_headings, repair_remarks},
     times_of_day::repair_times_of_day,
     tokens::{repair_token_words, repair_token_words_in_line},
     typed::{TypedLine, typed_lines},
@@ -34,7 +34,7 @@ const STAGES: [Stage; 9] = [
     repair_unquoted_names,
     repair_watchdogs,
     repair_phrases,
-    repair_notes,
+    repair_remarks,
 ];
 
 /// The diagnostics of a text with errors, after all stages have looked at it.

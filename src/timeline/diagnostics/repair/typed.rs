@@ -3,8 +3,8 @@
 use crate::timeline::{
     grammar::{Diagnostic, Parsed, Severity},
     words::{
-        PieceKind, Span, find_keyword, first_char, is_label, is_like_a_unit, source_lines, spells,
-        unquoted,
+        PieceKind, REMARKS, Span, find_keyword, first_char, is_label, is_like_a_unit, source_lines,
+        spells, unquoted,
     },
 };
 
@@ -23,6 +23,11 @@ impl TypedWord<'_> {
 
     pub(super) fn is_any(&self, keywords: &[&str]) -> bool {
         find_keyword(self.text, keywords).is_some()
+    }
+
+    /// Whether it's `note` or `caption`.
+    pub(super) fn is_remark(&self) -> bool {
+        self.is_any(&REMARKS)
     }
 
     /// Whether it's one of these names, with or without quotes.
@@ -55,9 +60,9 @@ impl<'t> TypedLine<'t> {
     /// No statement has more words, and a crafted line must not make a repair slow.
     pub(super) const WORDS_MAX: usize = 64;
 
-    /// The words before the line's note and expectations.
+    /// The words before the line's remarks and expectations.
     pub(super) fn statement(&self) -> &[TypedWord<'t>] {
-        let is_own = |word: &&TypedWord| word.kind != PieceKind::Arrow && !word.spells("note");
+        let is_own = |word: &&TypedWord| word.kind != PieceKind::Arrow && !word.is_remark();
         &self.words[..self.words.iter().take(Self::WORDS_MAX).take_while(is_own).count()]
     }
 

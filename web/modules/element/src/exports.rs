@@ -2,7 +2,6 @@
 
 use fencelab::wording::Lang;
 use fencelab_diagram::{controls::element_setup, svg::Poster};
-use fencelab_playground::Island;
 use fencelab_quiz::{
     Mistake,
     page::{Block, BlockKind, CodeBlock, Fence, is_closed},
@@ -12,6 +11,25 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 
+/// See [`fencelab_playground::ElementFigure`].
+#[wasm_bindgen]
+pub struct ElementFigure(fencelab_playground::ElementFigure);
+
+#[wasm_bindgen]
+impl ElementFigure {
+    pub fn destroy(self) {
+        self.0.destroy();
+    }
+
+    pub fn show_step(&mut self, step: Option<usize>) {
+        self.0.show_step(step);
+    }
+
+    pub fn hide_outcome(&mut self, is_hidden: bool) {
+        self.0.hide_outcome(is_hidden);
+    }
+}
+
 /// See [`fencelab_playground::mount_element`].
 #[wasm_bindgen]
 pub fn mount_element(
@@ -19,13 +37,16 @@ pub fn mount_element(
     host: &Element,
     text: String,
     now: Option<String>,
+    is_retold: bool,
     is_chinese: bool,
     width: f64,
-) -> Result<Island, JsValue> {
-    fencelab_playground::mount_element(root, host, text, now, is_chinese, width)
+) -> Result<ElementFigure, JsValue> {
+    let figure =
+        fencelab_playground::mount_element(root, host, text, now, is_retold, is_chinese, width)?;
+    Ok(ElementFigure(figure))
 }
 
-/// The title, the author's question, the outcome and the SVG of a figure, or nothing if it has a mistake. Unlike
+/// The title, the author's question, the outcome, the SVG and the captions of a figure, or nothing if it has a mistake. Unlike
 /// [`mount_element`], this doesn't wait for Yew, and a browser that prints doesn't wait either.
 #[wasm_bindgen]
 pub fn still_figure(
@@ -36,8 +57,11 @@ pub fn still_figure(
 ) -> Option<Vec<String>> {
     let lang = if is_chinese { Lang::Zh } else { Lang::En };
     let setup = element_setup(text, &|name| host.get_attribute(name), lang).ok()?;
-    let Poster { title, authors_task, outcome, svg, .. } = Poster::new(text, setup, lang, width);
-    Some(vec![title.unwrap_or_default(), authors_task.unwrap_or_default(), outcome.concat(), svg])
+    let Poster { title, authors_task, outcome, svg, captions, .. } =
+        Poster::new(text, setup, lang, width);
+    let parts =
+        vec![title.unwrap_or_default(), authors_task.unwrap_or_default(), outcome.concat(), svg];
+    Some([parts, captions].concat())
 }
 
 /// Reads a block whose first line has this `info`. Returns `null` if it isn't ours. `source` has its fences too, or is

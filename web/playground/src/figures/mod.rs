@@ -4,4 +4,4 @@ mod connections;
 mod timeline;
 
 pub use connections::ConnectionsData;
-pub use timeline::FigureProps;
+pub use timeline::{FigureProps, StepRequest};

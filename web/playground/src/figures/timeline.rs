@@ -5,7 +5,7 @@ use crate::{
     ui::{props::language_tag, step_list::CaseStep},
 };
 use fencelab::{sim::EventId, wording::Lang};
-use fencelab_diagram::controls::Setup;
+use fencelab_diagram::controls::{Setup, TextMistake};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -43,6 +43,22 @@ pub struct FigureProps {
     /// Whether to render it without controls.
     #[serde(skip)]
     pub still: bool,
+    /// The step that the page's script has last asked for.
+    #[serde(skip)]
+    pub requested_step: Option<StepRequest>,
+    /// Gives the figure a text area, whose mistakes this finds. It's passed in, so that the site's first module does
+    /// without the code that explains mistakes.
+    #[serde(skip)]
+    pub find_mistakes: Option<Callback<String, Vec<TextMistake>>>,
+}
+
+/// A script asks a narrated figure for a step.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct StepRequest {
+    /// From 1. 0 is the empty picture, and `None` the whole one.
+    pub step: Option<usize>,
+    /// Counts the requests, since a script may ask for the same step again after the reader has left it.
+    pub serial: u32,
 }
 
 impl FigureProps {
@@ -61,6 +77,8 @@ impl FigureProps {
             is_retold: false,
             deciding: None,
             still: false,
+            requested_step: None,
+            find_mistakes: None,
         }
     }
 
@@ -68,7 +86,7 @@ impl FigureProps {
     /// the `guess`'s own figure.
     pub(crate) fn example_setup(names: &[(String, String)], guess: Option<&Self>) -> Setup {
         let setup = guess.map(|guess| Setup::clone(&guess.setup)).unwrap_or_default();
-        Setup { names: names.to_vec(), ..setup }
+        Setup { names: names.to_vec(), uses_captions: false, ..setup }
     }
 
     /// Makes it a case with these steps, if there are any.

@@ -28,6 +28,12 @@ pub enum PageEvent {
         text: String,
         outcome: &'static str,
     },
+    /// A narrated figure shows this step: 0 is the empty picture, and `None` the whole one.
+    Step {
+        step: Option<usize>,
+        count: usize,
+        caption: Option<String>,
+    },
     #[serde(rename = "change")]
     LabChange(SharedState),
     Export(ExportRequest),

@@ -18,6 +18,14 @@ pub struct CaseStep {
     pub text: String,
 }
 
+impl CaseStep {
+    /// The step that a caption makes.
+    pub(crate) fn of_caption(event: u32, text: &str) -> Self {
+        let content = html! { <div class="fl-case-text">{ text }</div> };
+        Self { event, content, text: text.to_owned() }
+    }
+}
+
 fn page_node<'de, D: Deserializer<'de>>(from: D) -> Result<Html, D::Error> {
     serde_wasm_bindgen::preserve::deserialize(from).map(Html::VRef)
 }
@@ -32,6 +40,8 @@ pub struct StepList<'a> {
     pub is_still: bool,
     /// Restores the story, and shows the step in this place.
     pub on_show: Callback<usize>,
+    /// Shows the empty picture before the first step, if the figure has one.
+    pub on_rewind: Option<Callback<()>>,
 }
 
 impl StepList<'_> {
@@ -59,7 +69,12 @@ impl StepList<'_> {
         } else {
             say!(self.lang, zh: "看第{number}步", en: "Show step {number}")
         };
-        let onclick = self.showing(move |event: MouseEvent| (!is_on_link(&event)).then_some(place));
+        let on_show = self.on_show.clone();
+        let onclick = move |event: MouseEvent| {
+            if !is_on_link(&event) {
+                on_show.emit(place);
+            }
+        };
         html! {
             <li data-event={step.event.to_string()} data-outdated={is_outdated.then_some("")}
                 aria-current={(self.current == Some(place)).then_some("step")} {onclick}>
@@ -94,45 +109,44 @@ impl StepList<'_> {
     }
 
     /// At either end of the list, the button stays enabled, so that it keeps the focus.
-    fn arrow(&self, name: &'static str, label: String, to: Option<usize>) -> Html {
+    fn arrow(&self, name: &'static str, label: String, go: Option<Callback<()>>) -> Html {
+        let is_at_end = go.is_none();
+        let onclick = go.unwrap_or_default().reform(|_: MouseEvent| ());
         html! {
-            <button type="button" {name} aria-label={label} aria-disabled={to.is_none().then_some("true")}
-                disabled={self.is_still} onclick={self.showing(move |_: MouseEvent| to)} />
+            <button type="button" {name} aria-label={label} aria-disabled={is_at_end.then_some("true")}
+                disabled={self.is_still} {onclick} />
         }
     }
 
-    fn previous(&self) -> Option<usize> {
-        self.current?.checked_sub(1)
+    /// Goes back by one step, if there is one.
+    fn previous(&self) -> Option<Callback<()>> {
+        match self.current? {
+            0 => self.on_rewind.clone(),
+            place => Some(self.on_show.reform(move |()| place - 1)),
+        }
     }
 
-    fn next(&self) -> Option<usize> {
+    /// Goes on by one step, if there is one.
+    fn next(&self) -> Option<Callback<()>> {
         let place = self.current.map_or(0, |place| place + 1);
-        (place < self.steps.len()).then_some(place)
+        (place < self.steps.len()).then(|| self.on_show.reform(move |()| place))
     }
 
     fn arrow_keys(&self) -> Callback<KeyboardEvent> {
         let previous = self.previous();
         let next = self.next();
-        self.showing(move |event: KeyboardEvent| {
+        Callback::from(move |event: KeyboardEvent| {
             if event.alt_key() || event.ctrl_key() || event.meta_key() {
-                return None;
+                return;
             }
-            let place = match event.key().as_str() {
-                "ArrowLeft" | "ArrowUp" => previous?,
-                "ArrowRight" | "ArrowDown" => next?,
-                _ => return None,
+            let go = match event.key().as_str() {
+                "ArrowLeft" | "ArrowUp" => &previous,
+                "ArrowRight" | "ArrowDown" => &next,
+                _ => &None,
             };
-            event.prevent_default();
-            Some(place)
-        })
-    }
-
-    /// A listener that shows the step that `choose` finds, if any.
-    fn showing<Input>(&self, choose: impl Fn(Input) -> Option<usize> + 'static) -> Callback<Input> {
-        let on_show = self.on_show.clone();
-        Callback::from(move |input| {
-            if let Some(place) = choose(input) {
-                on_show.emit(place);
+            if let Some(go) = go {
+                event.prevent_default();
+                go.emit(());
             }
         })
     }

@@ -38,10 +38,11 @@ const FULL_WIDTH: f64 = 720.0;
 /// Steps take a part of that.
 const WIDTH_BESIDE_STEPS: f64 = 520.0;
 
-/// A timeline as a figure, which is a case if it has steps.
+/// A timeline as a figure, which is a case if it has steps or captions.
 pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
+    let props = with_captions(props);
     let lang = props.lang;
-    let is_case = !props.steps.is_empty();
+    let is_case = !props.steps.is_empty() || props.setup.uses_captions;
     let width = if is_case { WIDTH_BESIDE_STEPS } else { FULL_WIDTH };
     let picture = rendered::<FigureIsland>(FigureProps { width, still: true, ..props.clone() })?;
     Ok(html! {
@@ -52,6 +53,13 @@ pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
     })
 }
 
+/// Makes the text's captions the steps of a figure, unless its lesson has a list of steps for it.
+fn with_captions(mut props: FigureProps) -> FigureProps {
+    let has_captions = !parse(&props.text).figure().captions.is_empty();
+    Rc::make_mut(&mut props.setup).uses_captions = has_captions && props.steps.is_empty();
+    props
+}
+
 /// A timeline's whole story as plain HTML, which no script changes.
 pub fn printed_case(
     name: &str,
@@ -60,7 +68,8 @@ pub fn printed_case(
     steps: Vec<CaseStep>,
     lang: Lang,
 ) -> Result<Markup, Problem> {
-    let props = FigureProps::new("printed", name, text, setup, lang).with_steps(steps);
+    let props =
+        with_captions(FigureProps::new("printed", name, text, setup, lang).with_steps(steps));
     rendered::<FigureIsland>(FigureProps { width: FULL_WIDTH, still: true, ..props })
 }
 

@@ -66,6 +66,8 @@ pub enum Act {
     Step(bool),
     /// Restores the story of a case, and shows its step in this place. The flag is that of `Play`.
     ShowStep(usize, bool),
+    /// Restores the story of a narrated figure, and shows the empty picture before its first step.
+    Rewind,
     /// Shows the next part of the answer to a guess.
     Reveal,
     /// Ends playing.
@@ -79,6 +81,7 @@ impl Figure {
     #[must_use]
     pub fn new(text: &str, setup: Rc<Setup>) -> Self {
         let mut story = read(text, &setup);
+        let setup = steps::with_captions(setup, &story);
         let slider = setup::slider(&story, &setup);
         let switch = switch(&story, &slider, &setup);
         let mut end = setup::end(&story, &slider);
@@ -135,9 +138,29 @@ impl Figure {
             limits: slider.limits,
             accepts: self.setup.accepts.clone(),
             names: [names_with_articles(&self.setup.names), self.setup.names.clone()].concat(),
+            hides_outcome: self.setup.hides_outcome,
+            uses_captions: self.setup.uses_captions,
             ..Setup::default()
         };
         Self { of_page: Some(Rc::new(self)), ..Self::new(text, Rc::new(setup)) }
+    }
+
+    /// The whole picture of a text that the reader has typed. Typing the page's own text brings back the page's figure.
+    #[must_use]
+    pub fn typed(&self, text: &str) -> Self {
+        let of_page = self.restored();
+        if text == of_page.text() { of_page } else { of_page.retold(text) }
+    }
+
+    /// The same figure, after its page has hidden the outcome or shown it again.
+    #[must_use]
+    pub fn hiding_outcome(mut self, hides_outcome: bool) -> Self {
+        Rc::make_mut(&mut self.setup).hides_outcome = hides_outcome;
+        self.setup = steps::with_captions(self.setup, &self.original);
+        self.of_page =
+            self.of_page.map(|page| Rc::new(Self::clone(&page).hiding_outcome(hides_outcome)));
+        self.playing = None;
+        self
     }
 
     /// Whether the story is one that the reader has edited.
@@ -319,15 +342,32 @@ impl Figure {
         setup::step(self.end)
     }
 
-    /// What "Play" tells. The steps of a case are only about the page's own story.
+    /// What "Play" tells. Steps are only about the story as it was before any control was used.
     pub fn narration(&self) -> Narration<'_> {
-        let steps = if self.is_changed() { &[] } else { &self.setup.steps[..] };
+        let steps = if self.story == self.original { &self.setup.steps[..] } else { &[] };
         Narration { run: &self.story.run, steps }
     }
 
     fn restored(&self) -> Self {
         let first = self.of_page.as_deref().unwrap_or(self);
         Self::new(first.original.parsed.text(), first.setup.clone())
+    }
+
+    /// The figure that the steps are about. An edited story with captions has steps of its own, so it stays.
+    fn restored_for_steps(self) -> Self {
+        if self.setup.steps.is_empty() && !self.setup.uses_captions {
+            return self.restored();
+        }
+        if self.story == self.original {
+            return self;
+        }
+        Self { of_page: self.of_page, ..Self::new(self.original.parsed.text(), self.setup) }
+    }
+
+    /// A narrated figure at its empty picture. Any other stays as it is.
+    fn rewound(mut self) -> Self {
+        self.playing = steps::is_narrated(&self).then(|| Playback::at_start(&self.story.run));
+        self
     }
 
     fn follow(&mut self, gesture: Gesture) {
@@ -438,12 +478,11 @@ impl Figure {
             Act::Step(steps) => next.playing = Playback::step(playing, narration, steps),
             Act::Stop => {}
             Act::ShowStep(place, is_stepping) => {
-                if next.is_changed() {
-                    next = next.restored();
-                }
+                next = next.restored_for_steps();
                 next.playing = Playback::waiting_at(place, next.narration(), is_stepping);
             }
-            Act::Reset => next = next.restored(),
+            Act::Rewind => next = next.restored_for_steps().rewound(),
+            Act::Reset => next = next.restored().rewound(),
         }
         Rc::new(next)
     }

@@ -3,8 +3,12 @@
 mod truth;
 
 use super::Figure;
-use crate::story::stop_events;
+use crate::{
+    controls::Setup,
+    story::{Captions, Story, stop_events},
+};
 use fencelab::sim::EventId;
+use std::rc::Rc;
 use truth::true_steps;
 
 /// A step of a case, as the picture needs it.
@@ -14,6 +18,36 @@ pub struct StepNumber {
     pub event: EventId,
     /// Whether the reader is at this step.
     pub is_current: bool,
+}
+
+/// A setup whose steps are this story's captions, if it uses those. They would tell an outcome that's hidden.
+pub(super) fn with_captions(mut setup: Rc<Setup>, story: &Story) -> Rc<Setup> {
+    if setup.uses_captions {
+        let captions =
+            if setup.hides_outcome { Captions::default() } else { story.captions.clone() };
+        let own = Rc::make_mut(&mut setup);
+        own.steps = captions.events;
+        own.step_texts = captions.texts;
+    }
+    setup
+}
+
+/// Whether its steps are captions. Such a figure starts with an empty picture.
+pub fn is_narrated(figure: &Figure) -> bool {
+    figure.setup.uses_captions && !figure.setup.steps.is_empty()
+}
+
+/// The number of the step that a narrated figure shows: 0 before the first, and `None` for the whole picture.
+pub fn shown_number(figure: &Figure) -> Option<usize> {
+    let is_stepping =
+        is_narrated(figure) && figure.playing.is_some() && figure.story == figure.original;
+    is_stepping.then(|| current(figure).map_or(0, |place| place + 1))
+}
+
+/// The numbers of a story's captions, for a picture that isn't a figure. The one at the `current` event stands out.
+pub fn of_captions(story: &Story, current: Option<EventId>) -> Vec<StepNumber> {
+    let events = story.captions.events.iter();
+    events.map(|&event| StepNumber { event, is_current: current == Some(event) }).collect()
 }
 
 /// The place of the step that the picture shows, from 0.
@@ -47,10 +81,9 @@ pub fn true_count(figure: &Figure) -> usize {
 mod tests {
     use super::*;
     use crate::controls::Act;
-    use crate::controls::{Gesture, Setting, Setup};
+    use crate::controls::{Gesture, Setting};
     use fencelab::{store::Policy, time::Ms};
     use fencelab_lesson::step_events;
-    use std::rc::Rc;
 
     const LATE: &str = "lock L tokens from 41\nstore S accepts any\n0s A acquire\n1s A pause 18s\n\
                         2s A write \"a\"\n11s B acquire\n13s B write \"b\"\n";

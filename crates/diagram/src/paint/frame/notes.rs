@@ -3,7 +3,7 @@
 use crate::{
     layout::{
         TEXT,
-        notes::{self, HEADING_LINE, NOTE_LINE, NoteBox, PADDING},
+        notes::{self, HEADING_LINE, HeadingPart, NOTE_LINE, NUMBER_WIDTH, NoteBox, PADDING},
         room::Area,
         strips::BAR,
         text_width,
@@ -21,15 +21,24 @@ const SIDE: f64 = 5.0;
 /// How far from the end of its box a note's tip is, if there's room.
 const INSET: f64 = 10.0;
 
-/// The title and the question, which stay in view.
+/// The title, the question and the list of captions, which stay in view.
 pub fn heading(canvas: &Canvas) -> Shape {
-    let layout = canvas.layout;
+    let left = canvas.layout.view.left + 2.0;
     let mut y = -4.0;
-    group().with_all(layout.heading.iter().map(|heading| {
+    let mut lines = group();
+    for heading in &canvas.layout.heading {
         y += HEADING_LINE;
-        let class = if heading.is_title { "fl-svg-title" } else { "fl-svg-ask" };
-        text(layout.view.left + 2.0, y).class(class).says(heading.words.clone())
-    }))
+        let (x, class) = match heading.part {
+            HeadingPart::Title => (left, "fl-svg-title"),
+            HeadingPart::Question => (left, "fl-svg-ask"),
+            HeadingPart::Caption(_) => (left + NUMBER_WIDTH, "fl-svg-ask"),
+        };
+        if let HeadingPart::Caption(Some(number)) = heading.part {
+            lines = lines.with(text(left, y).class(class).says(format!("{number}.")));
+        }
+        lines = lines.with(text(x, y).class(class).says(heading.words.clone()));
+    }
+    lines
 }
 
 /// The lines to the events, which lie behind all else, and the boxes.

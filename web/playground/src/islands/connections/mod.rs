@@ -46,6 +46,7 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
         true_count: schedule.true_steps(data),
         lang: data.lang,
         is_still: data.still,
+        on_rewind: None,
         on_show: show.reform(move |place| Schedule::at_step(&shared, place)),
     };
     let has_steps = !data.steps.is_empty();

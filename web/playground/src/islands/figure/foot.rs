@@ -1,95 +1,128 @@
 //! The row of buttons below a figure.
 
-use super::step_list::step_list;
-use crate::{
-    figures::FigureProps,
-    ui::{
-        events::{FigureState, PageEvent},
-        hooks::wants_less_motion,
-        storage::Area,
-    },
+use super::{
+    FigureView,
+    state::Action,
+    steps::{arrows, has_steps},
+};
+use crate::ui::{
+    events::{FigureState, PageEvent},
+    hooks::wants_less_motion,
+    storage::Area,
 };
 use fencelab_diagram::{
-    controls::{Act, Figure},
+    controls::{Act, steps},
     story::is_one_run,
     words::words,
 };
 use fencelab_lesson::record::{KeptText, key};
 use yew::prelude::*;
 
-pub(super) fn view(
-    props: &FigureProps,
-    figure: &Figure,
-    act: &Callback<Act>,
-    root: &NodeRef,
-) -> Html {
-    let (words, still) = (words(props.lang), props.still);
-    let is_playing = figure.is_playing();
-    let (back, on_back) =
-        if figure.playing.is_some() { (words.stop, Act::Stop) } else { (words.reset, Act::Reset) };
-    let on_play = act.reform(move |_: MouseEvent| match is_playing {
-        true => Act::Pause,
-        false => Act::Play(wants_less_motion()),
-    });
-    let (play, class) =
-        if is_playing { (words.pause, "fl-main fl-playing") } else { (words.play, "fl-main") };
-    let is_unchanged = on_back == Act::Reset && !figure.is_changed();
-    let is_case = !props.setup.steps.is_empty();
-    let arrows = is_case.then(|| step_list(props, figure, act).arrows());
-    let step = button(words.step, "", still, act.reform(|_| Act::Step(wants_less_motion())));
-    let [own, leave] =
-        if props.setup.is_standalone { Default::default() } else { exits(props, figure, root) };
-    let edit = (!props.setup.is_standalone).then(|| edit_button(props, figure, root));
-    let [before_reset, after_own] = if props.setup.is_folded {
-        let fold = html! {
-            <details class="fl-more"><summary>{ words.more }</summary><div>{ step }{ leave }</div></details>
-        };
-        [Html::default(), fold]
-    } else {
-        [step, leave]
-    };
+pub(super) fn view(view: &FigureView) -> Html {
+    let setup = &view.props.setup;
+    // Only the site has a lab and an explorer.
+    let is_on_site = !setup.is_standalone;
+    let exits = is_on_site.then(|| exit_buttons(view));
     html! {
-        <>
-            { button(play, class, still, on_play) }
-            { arrows }
-            { before_reset }
-            { edit }
-            { button(back, "fl-back", is_unchanged, act.reform(move |_| on_back)) }
-            { own }
-            { after_own }
-        </>
+        <div class="fl-foot">
+            { play_button(view) }
+            { has_steps(view).then(|| arrows(view)) }
+            { step_button(view).filter(|_| !setup.is_folded) }
+            { edit_button(view) }
+            { back_button(view) }
+            { is_on_site.then(|| last_version_button(view)) }
+            if setup.is_folded {
+                <details class="fl-more">
+                    <summary>{ words(view.props.lang).more }</summary>
+                    <div>{ step_button(view) }{ exits }</div>
+                </details>
+            } else {
+                { exits }
+            }
+        </div>
     }
 }
 
-/// Asks the page for the editor, with the figure as it is now. `web/styles/figure-editor.css` says which pages hide it.
-fn edit_button(props: &FigureProps, figure: &Figure, root: &NodeRef) -> Html {
-    let state = FigureState {
-        text: figure.story.parsed.text().to_owned(),
-        is_retold: figure.is_retold(),
-        slider: figure.slider.handle(),
-        typed: None,
-    };
-    let onclick = PageEvent::Edit(state).on_click(root);
-    button(words(props.lang).edit, "fl-edit", props.still, onclick)
+fn play_button(view: &FigureView) -> Html {
+    let words = words(view.props.lang);
+    if view.figure.is_playing() {
+        button(words.pause, "fl-main fl-playing", view.props.still, view.on(|_| Act::Pause))
+    } else {
+        button(words.play, "fl-main", view.props.still, view.on(|_| Act::Play(wants_less_motion())))
+    }
 }
 
-/// The button to the reader's last version, and those to the explorer and the lab.
-fn exits(props: &FigureProps, figure: &Figure, root: &NodeRef) -> [Html; 2] {
-    let (words, still) = (words(props.lang), props.still);
-    let open = |text| PageEvent::Open(text).on_click(root);
-    let key = key::edit(&props.lesson, &props.name);
-    let on_explore = PageEvent::Explore(figure.text().to_owned()).on_click(root);
-    let last_version = KeptText::load(&Area::Browser, &key).last_version();
-    let has_own = !still && last_version.is_some_and(|own| own != figure.text());
-    let own = button(words.own, if has_own { "" } else { "fl-hidden" }, still, open(None));
-    let explore_class = if is_one_run(figure.text()) { "fl-hidden" } else { "fl-break" };
-    let leave = html! {
+/// A narrated figure has its arrows instead.
+fn step_button(view: &FigureView) -> Option<Html> {
+    if steps::is_narrated(view.figure) {
+        return None;
+    }
+    let onclick = view.on(|_| Act::Step(wants_less_motion()));
+    Some(button(words(view.props.lang).step, "", view.props.still, onclick))
+}
+
+/// Leads from a part of the story to the whole picture, and from there to the figure as the page has it.
+fn back_button(view: &FigureView) -> Html {
+    let words = words(view.props.lang);
+    if view.figure.playing.is_none() || view.state.broken_text.is_some() {
+        return button(words.reset, "fl-back", !view.state.can_reset(), view.on(|_| Act::Reset));
+    }
+    if steps::is_narrated(view.figure) {
+        return button(words.show_all, "fl-back fl-show-all", false, view.on(|_| Act::Stop));
+    }
+    button(words.stop, "fl-back", false, view.on(|_| Act::Stop))
+}
+
+/// On the site, "Edit" asks the page for the lab's editor (`web/styles/figure-editor.css` says which pages hide it).
+/// Elsewhere it opens the figure's own text area, if that has one.
+fn edit_button(view: &FigureView) -> Option<Html> {
+    let FigureView { figure, props, .. } = *view;
+    let label = words(props.lang).edit;
+    if !props.setup.is_standalone {
+        let state = FigureState {
+            text: figure.text().to_owned(),
+            is_retold: figure.is_retold(),
+            slider: figure.slider.handle(),
+            typed: None,
+        };
+        return Some(button(
+            label,
+            "fl-edit",
+            props.still,
+            PageEvent::Edit(state).on_click(view.root),
+        ));
+    }
+
+    props.find_mistakes.as_ref()?;
+    let onclick = view.dispatch.reform(|_| Action::ToggleEditor);
+    let is_open = view.state.is_editor_open.to_string();
+    Some(
+        html! { <button type="button" class="fl-edit" aria-expanded={is_open} {onclick}>{ label }</button> },
+    )
+}
+
+/// Opens what the reader has last made of this figure in the lab.
+fn last_version_button(view: &FigureView) -> Html {
+    let props = view.props;
+    let kept = KeptText::load(&Area::Browser, &key::edit(&props.lesson, &props.name));
+    let has_own = !props.still && kept.last_version().is_some_and(|own| own != view.figure.text());
+    let class = if has_own { "" } else { "fl-hidden" };
+    button(words(props.lang).own, class, props.still, PageEvent::Open(None).on_click(view.root))
+}
+
+/// The buttons to the explorer and the lab.
+fn exit_buttons(view: &FigureView) -> Html {
+    let words = words(view.props.lang);
+    let text = view.figure.text();
+    let on_explore = PageEvent::Explore(text.to_owned()).on_click(view.root);
+    let on_open = PageEvent::Open(Some(text.to_owned())).on_click(view.root);
+    let explore_class = if is_one_run(text) { "fl-hidden" } else { "fl-break" };
+    html! {
         <>
-            { button(words.explore, explore_class, still, on_explore) }
-            { button(words.lab, "fl-open", still, open(Some(figure.text().to_owned()))) }
+            { button(words.explore, explore_class, view.props.still, on_explore) }
+            { button(words.lab, "fl-open", view.props.still, on_open) }
         </>
-    };
-    [own, leave]
+    }
 }
 
 fn button(

@@ -64,7 +64,10 @@ fn example(parts: &LabView) -> Option<Html> {
 fn last_event(parts: &LabView) -> Option<Html> {
     let LabView { model, context, .. } = *parts;
     let stand = model.stand.filter(|_| model.is_current())?;
-    let sentence = model.last_event().map(|event| model.story.event_sentence(event, context.lang));
+    let sentence = model.last_event().map(|event| match model.story.captions.text_at(event.id) {
+        Some(caption) => caption.to_owned(),
+        None => model.story.event_sentence(event, context.lang),
+    });
     let at = model.last_event().map_or(stand.at, |event| event.at);
     Some(html! {
         <>

@@ -141,7 +141,9 @@ fn kind_of_quoted(document: &Document, text: &str) -> NameKind {
         NameKind::Title
     } else if figure.ask.as_deref() == Some(text) {
         NameKind::Question
-    } else if figure.notes.iter().any(|note| note.text == text) {
+    } else if figure.notes.iter().any(|note| note.text == text)
+        || figure.captions.iter().any(|caption| caption.text == text)
+    {
         NameKind::Note
     } else {
         NameKind::Value

@@ -107,12 +107,14 @@ fn remarks(parsed: &Parsed) -> Vec<Span> {
         let Some(first) = line.first() else { continue };
         let number = parsed.line_of(first.span.start);
         let is_expect = parsed.timeline.expects.iter().any(|expect| expect.number == number);
-        let has_note = parsed.figure().notes.iter().any(|note| note.line == number);
+        let has_remark = line
+            .iter()
+            .any(|piece| parsed.is_about_figure(piece) && piece.kind == PieceKind::Quoted);
 
         let code_end = line.iter().position(|piece| piece.kind == PieceKind::Comment);
         let (code, comment) = line.split_at(code_end.unwrap_or(line.len()));
         let start =
-            code.iter().find(|piece| is_expect || (piece.kind == PieceKind::Arrow && !has_note));
+            code.iter().find(|piece| is_expect || (piece.kind == PieceKind::Arrow && !has_remark));
         spans.extend(start.zip(code.last()).map(|(start, end)| start.span.to(end.span)));
         spans.extend(comment.first().map(|comment| comment.span));
     }

@@ -5,7 +5,7 @@ use crate::islands::lab::action::{Action, Direction};
 use fencelab::{time::Ms, timeline::set_policy};
 use fencelab_diagram::{
     controls::Still,
-    story::{Narration, Playback, StopId, lanes_of, walk},
+    story::{Playback, StopId, lanes_of, walk},
 };
 use std::rc::Rc;
 use yew::Reducible;
@@ -129,13 +129,13 @@ impl Model {
             }
             Action::Step(direction) => self.step(direction),
             Action::Play(true) => {
-                let run = &self.story.run;
-                let from_here = self.stand.and_then(|stand| Playback::after(stand.seen, run));
-                self.play(from_here.or_else(|| Playback::after(0, run)));
+                let narration = self.story.narration();
+                let from_here = self.stand.and_then(|stand| Playback::after(stand.seen, narration));
+                self.play(from_here.or_else(|| Playback::after(0, narration)));
             }
             Action::Play(false) => self.playback = None,
             Action::Tick(more, is_stepping) if self.is_playing() => {
-                let narration = Narration::without_steps(&self.story.run);
+                let narration = self.story.narration();
                 self.play(Playback::play(self.playback, narration, more, is_stepping));
             }
             Action::Tick(..) => {}

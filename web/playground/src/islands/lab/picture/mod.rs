@@ -15,7 +15,7 @@ use super::{
 use crate::surface::{Input, ShapeListener, Surface, grip};
 use fencelab::time::Ms;
 use fencelab_diagram::{
-    controls::Gesture,
+    controls::{Gesture, steps},
     layout::Layout,
     paint::{
         self, Canvas, Controls, Grip, Spot, Target,
@@ -53,7 +53,9 @@ fn draw(model: &Model, layout: &Layout, context: &Context, grip: Option<&Grip>) 
         is_old: !model.is_current() || model.is_example_old,
     };
     let reveal = model.playback.map_or(Reveal::All, |playback| Reveal::SoFar(playback.frame));
+    let step_numbers = steps::of_captions(&model.story, model.last_event().map(|event| event.id));
     let mut canvas = Canvas::new(&model.story, &model.slider, layout, context.lang, reveal);
+    canvas.step_numbers = &step_numbers;
     canvas.differs = model.difference.and_then(|difference| difference.other);
     canvas.controls = context.act.is_some().then_some(&controls);
 

@@ -26,6 +26,7 @@ fn keyword_meaning(word: &str, lang: Lang) -> Option<&'static str> {
         "title" => pick!(lang, zh: "图的标题", en: "the figure's heading"),
         "ask" => pick!(lang, zh: "向读者提的问题", en: "a question for the reader"),
         "note" => pick!(lang, zh: "画在事件旁边的说明", en: "your words, shown at this event"),
+        "caption" => pick!(lang, zh: "带编号的一步", en: "a numbered step, in your words"),
         "drag" => pick!(lang, zh: "让滑块改变这个时间", en: "gives the slider this time"),
         "expect" => pick!(lang, zh: "检查结局", en: "checks how the run ends"),
         "always" => pick!(lang, zh: "任何时刻都要成立", en: "has to hold at every moment"),

@@ -7,6 +7,7 @@ pub use picture::{QuestionPicture, question_svg};
 
 use super::props::QuestionProps;
 use crate::ui::{list::each, spans::with_code};
+use fencelab::timeline::parse;
 use fencelab_lesson::question::{Answer, Choice, Choose, ChooseKind};
 use picture::GuessPicture;
 use std::rc::Rc;
@@ -67,7 +68,7 @@ pub fn facts_of_option(choose: &Choose<String>, choice: &Choice<String>) -> Opti
 
 /// A timeline without what tells how it ends: comments and expectations.
 fn untold(text: &str) -> String {
-    let text = fencelab::timeline::parse(text).plain_text();
+    let text = without_captions(text);
     let lines = text.lines().filter(|line| !line.trim_start().starts_with("expect ")).map(|line| {
         let mut is_quoted = false;
         let end = line.char_indices().find(|(at, sign)| {
@@ -79,6 +80,21 @@ fn untold(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n").trim().to_owned()
 }
 
+/// The plain text without each `caption "…"`, since a caption tells what happens.
+fn without_captions(text: &str) -> String {
+    let parsed = parse(&parse(text).plain_text());
+    let mut rest = String::new();
+    let mut is_in_caption = false;
+    for piece in &parsed.pieces {
+        let word = piece.span.of(parsed.text());
+        is_in_caption = parsed.is_about_figure(piece) && (is_in_caption || word == "caption");
+        if !is_in_caption {
+            rest.push_str(word);
+        }
+    }
+    rest
+}
+
 #[cfg(test)]
 mod tests {
     #[test]
@@ -86,5 +102,7 @@ mod tests {
         let text = "# A loses\nA write \"#1 -> 2\" -> rejected\nB acquire # late\nexpect S empty\n";
         assert_eq!(super::untold(text), "A write \"#1 -> 2\"\nB acquire");
         assert_eq!(super::untold("B Acquires → granted\nExpect L free // late"), "B acquire");
+        let narrated = "A pause 9s  Caption: “A loses” note \"GC\"\nB pause 1s  caption \"B wins\"";
+        assert_eq!(super::untold(narrated), "A pause 9s   note \"GC\"\nB pause 1s");
     }
 }

@@ -1,0 +1,69 @@
+//! Captions become steps, and a hidden verdict takes them and all results out of a picture.
+
+use crate::{
+    controls::{Act, Figure, Gesture, element_setup, steps},
+    paint::drawing,
+    story::Story,
+    svg::{Poster, Theme, markup, stand_alone},
+};
+use fencelab::{sim::EventKind, time::Ms, wording::Lang};
+use std::rc::Rc;
+
+const LATE: &str = "lock L\nstore S\n0s A acquire  caption \"gets\"\n1s A pause 15s  caption \"stops\"\n\
+    2s A write \"a\"  caption \"late\"\nlease expires  caption \"ends\"\n12s B acquire\n\
+    13s B write \"b\" delay 1s  caption \"sends\"";
+
+fn told(text: &str) -> Vec<String> {
+    let story = Story::with_names(text, &[]);
+    let steps = story.captions.events.iter().zip(&story.captions.texts);
+    steps.map(|(id, text)| format!("{} {text}", story.run.events[id.index()].at)).collect()
+}
+
+fn poster(verdict: Option<&str>) -> Poster {
+    let attribute = |name: &str| verdict.filter(|_| name == "verdict").map(str::to_owned);
+    let setup = element_setup(LATE, &attribute, Lang::En).expect("it has no mistake");
+    Poster::new(LATE, setup, Lang::En, 720)
+}
+
+#[test]
+fn steps_come_in_the_order_of_their_events_and_an_instant_write_has_its_answer() {
+    assert_eq!(told(LATE), ["0s gets", "1s stops", "10s ends", "13s sends", "16s late"]);
+    let story = Story::with_names(LATE, &[]);
+    let last = &story.run.events[story.captions.events[4].index()];
+    assert!(matches!(last.kind, EventKind::WriteAccepted { .. }));
+}
+
+#[test]
+fn a_line_that_does_nothing_keeps_its_caption() {
+    let text = "lock L\n0s A acquire  caption \"One.\"\n1s A resumes  caption \"Two.\"";
+    assert!(told(text).concat().contains("Two."));
+}
+
+#[test]
+fn a_drag_keeps_the_captions_and_outdates_the_steps_that_it_changes() {
+    let setup = element_setup(LATE, &|_| None, Lang::En).expect("it has no mistake");
+    let figure = Rc::new(Figure::new(LATE, Rc::new(setup)));
+    let dragged = figure.reduce(Act::Grip(Gesture::Set(Ms(3_000))));
+    assert_eq!(dragged.text(), LATE.replace("15s", "3s"));
+    assert_eq!(steps::true_count(&dragged), 2);
+}
+
+#[test]
+fn a_file_lists_the_captions_and_numbers_their_events() {
+    let svg = markup(&drawing(LATE, Lang::En, 720, false));
+    assert_eq!(svg.matches("data-lit").count(), 5);
+    let file = stand_alone(&svg, "", Theme::Light).expect("it's well-formed");
+    for text in [">5.<", ">late<", ">5<"] {
+        assert!(file.contains(text), "{text}: {file}");
+    }
+}
+
+#[test]
+fn a_hidden_verdict_leaves_no_result_and_no_caption_in_a_poster() {
+    let shown = poster(None);
+    let hidden = poster(Some("Hidden"));
+    assert_eq!((shown.captions.len(), hidden.captions.len()), (5, 0));
+    for part in ["is lost", "<title", "fl-band", "fl-value", "data-lit"] {
+        assert!(shown.svg.contains(part) && !hidden.svg.contains(part), "{part}");
+    }
+}

@@ -1,0 +1,60 @@
+//! The numbered steps of a figure: a lesson's list, or the captions in the text.
+
+use super::FigureView;
+use crate::ui::{
+    hooks::wants_less_motion,
+    step_list::{CaseStep, StepList},
+};
+use fencelab_diagram::controls::{Act, Setup, steps};
+use std::borrow::Cow;
+use yew::prelude::*;
+
+pub(super) fn has_steps(view: &FigureView) -> bool {
+    !setup_with_steps(view).steps.is_empty()
+}
+
+/// What the step in this place says, without markup.
+pub(super) fn sentence_of<'a>(view: &FigureView<'a>, place: usize) -> &'a str {
+    setup_with_steps(view).step_texts.get(place).map_or("", String::as_str)
+}
+
+/// The list of all steps.
+pub(super) fn list(view: &FigureView) -> Html {
+    step_list(view, &all_steps(view)).view()
+}
+
+/// The line below the picture: the current step, or else the task.
+pub(super) fn caption(view: &FigureView, task: Html) -> Html {
+    step_list(view, &all_steps(view)).caption(task)
+}
+
+/// The buttons to the previous and the next step.
+pub(super) fn arrows(view: &FigureView) -> Html {
+    step_list(view, &all_steps(view)).arrows()
+}
+
+/// Captions follow the reader's edits. A lesson's steps stay the page's, and a tap on one restores the page's story.
+fn setup_with_steps<'a>(view: &FigureView<'a>) -> &'a Setup {
+    if view.figure.setup.uses_captions { &view.figure.setup } else { &view.props.setup }
+}
+
+fn all_steps<'a>(view: &FigureView<'a>) -> Cow<'a, [CaseStep]> {
+    let setup = &view.figure.setup;
+    if !setup.uses_captions {
+        return Cow::Borrowed(&view.props.steps);
+    }
+    let captions = setup.steps.iter().zip(&setup.step_texts);
+    captions.map(|(event, text)| CaseStep::of_caption(event.0, text)).collect()
+}
+
+fn step_list<'s>(view: &FigureView, all: &'s [CaseStep]) -> StepList<'s> {
+    StepList {
+        steps: all,
+        current: steps::current(view.figure),
+        true_count: steps::true_count(view.figure),
+        lang: view.props.lang,
+        is_still: view.props.still,
+        on_show: view.on(|place| Act::ShowStep(place, wants_less_motion())),
+        on_rewind: steps::is_narrated(view.figure).then(|| view.on(|()| Act::Rewind)),
+    }
+}
