@@ -30,8 +30,7 @@ fn blocks(file: &str) -> Vec<(String, String)> {
 #[test]
 fn every_example_does_what_it_says() {
     let (mut good, mut bad) = (0, 0);
-    let pages =
-        ["docs/tutorial.md", "docs/timeline-language.md", "docs/verdicts.md", "docs/authoring.md"];
+    let pages = ["docs/tutorial.md", "docs/timeline-language.md", "docs/verdicts.md"];
     for (kind, text) in pages.into_iter().flat_map(blocks) {
         let parsed = parse(&text);
         if kind == "timeline" {

@@ -107,6 +107,10 @@ test("`learn` warns that another port has other progress", async () => {
 test("`new` makes a lesson that `serve` shows as it changes, and that `build` writes", async ({ page }) => {
   execFileSync(command, ["new", "mine", "--lang", "en"], place());
   await page.goto(`${await start("serve", "mine")}/en/01-first/`);
+  // A figure with captions starts with an empty picture.
+  const figure = page.locator("fencelab-timeline[name=late]");
+  await expect(figure).toHaveAttribute("data-awake");
+  await figure.locator(".fl-show-all").click();
   await shortenPause(page, "en", "late");
   const prose = join(folder, "mine/01-first/en.md");
   writeFileSync(prose, `${readFileSync(prose, "utf8")}\nA sentence of my own.\n`);

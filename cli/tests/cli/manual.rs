@@ -1,4 +1,4 @@
-//! Holds `docs/commands.md` against `--help`, and runs `docs/tutorial.md`.
+//! Holds `docs/commands.md` against `--help`, and runs `docs/tutorial.md` and `docs/authoring.md`.
 
 use crate::support::{fencelab, finish, folder};
 use std::{
@@ -8,6 +8,7 @@ use std::{
 };
 
 const COMMANDS: &str = include_str!("../../../docs/commands.md");
+const AUTHORING: &str = include_str!("../../../docs/authoring.md");
 const TUTORIAL: &str = include_str!("../../../docs/tutorial.md");
 
 /// Links to the sections of flags that several commands have, and their headings.
@@ -125,4 +126,22 @@ fn the_tutorial_shows_what_is_printed() {
         }
     }
     assert_eq!(statuses, [0, 0, 0, 1, 0, 1]);
+}
+
+#[test]
+fn the_first_lesson_takes_the_changes_that_the_manual_asks_for() {
+    let folder = folder("authoring");
+    let lessons = folder.to_str().expect("it is UTF-8");
+    assert_eq!(fencelab(&["new", lessons], "").0, Some(0));
+    let figure = AUTHORING.split("````").nth(1).and_then(|block| block.strip_prefix("markdown"));
+    let figure = figure.expect("a figure to paste");
+    assert!(figure.contains("\nexpect "), "the check has to execute something: {figure}");
+
+    let first = fs::read_to_string(folder.join("01-first/en.md")).expect("it is there");
+    let changed = first.replacen("lease 10s", "lease 8s", 1) + figure + "\n{{lease fenced L}}\n";
+    fs::write(folder.join("01-first/en.md"), &changed).expect("written");
+    fs::create_dir(folder.join("02-second")).expect("made");
+    fs::write(folder.join("02-second/en.md"), &changed).expect("written");
+    let (code, out, _) = fencelab(&["check", lessons], "");
+    assert!(code == Some(0) && !out.contains("warning"), "{out}");
 }

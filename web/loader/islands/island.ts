@@ -415,7 +415,7 @@ export class Island extends HTMLElement {
       const here = { opened: this.#opened, width: this.clientWidth, now: this.#leftTimeline, syntax: document.body.dataset["syntaxPage"] };
       // A level's program comes with the level's assumption.
       const shortPauses = new URLSearchParams(location.search).has("short-pauses");
-      const untold = document.body.classList.contains("fl-untold");
+      const untold = document.body.classList.contains("fl-untold") || "untold" in this.dataset;
       const editing = this.#editing && { state: this.#editing, section: sectionOf(this), names: this.names ?? [] };
       const edit = { editing, retold: this.isRetold };
       const app = mount(part, { steps: readSteps(this), ...this.#props, ...here, ...edit, shortPauses, assumptions: this.assumptions, untold, showsText: "lab" in this.dataset });

@@ -136,7 +136,7 @@ fn listings_of_section<'a>(
     }
 
     for directive in prose.directives().filter(|directive| lines.contains(&directive.line)) {
-        if let Ok(Shown::Recipe(recipe)) = resolve(directive, page, book) {
+        if let Ok(Shown::Recipe(recipe)) = resolve(directive, page, book, lang) {
             listings.push(Listing::of_recipe(&recipe));
         }
     }

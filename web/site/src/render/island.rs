@@ -42,13 +42,15 @@ const WIDTH_BESIDE_STEPS: f64 = 520.0;
 pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
     let props = with_captions(props);
     let lang = props.lang;
-    let is_case = !props.steps.is_empty() || props.setup.uses_captions;
+    let has_captions = props.setup.uses_captions && !props.setup.hides_outcome;
+    let is_case = !props.steps.is_empty() || has_captions;
     let width = if is_case { WIDTH_BESIDE_STEPS } else { FULL_WIDTH };
     let picture = rendered::<FigureIsland>(FigureProps { width, still: true, ..props.clone() })?;
+    let is_untold = props.setup.hides_outcome;
     Ok(html! {
-        fencelab-timeline lang=(html_lang(lang)) name=(props.name) data-case[is_case] {
+        fencelab-timeline class=[is_untold.then_some("fl-untold")] lang=(html_lang(lang)) name=(props.name) data-case[is_case] data-untold[is_untold] {
             (picture) (script(&props, lang))
-            noscript { (in_words(&props.text, lang)) }
+            @if !is_untold { noscript { (in_words(&props.text, lang)) } }
         }
     })
 }

@@ -147,3 +147,20 @@ fn a_block_takes_nothing_from_what_toml_has() {
     assert!(site["en/embed/01-first/figure-1/index.html"].contains("of the file"));
     assert!(site["en/embed/01-first/figure-3/index.html"].contains("price 90"));
 }
+
+#[test]
+fn captions_are_steps_unless_the_verdict_is_hidden() {
+    let page = |attributes: &str| {
+        let block =
+            with_attributes(attributes).replace("A acquire", "A acquire caption \"A <gets> it.\"");
+        let site =
+            built(&lessons("figure-captions", &[("01-first/en.md", &format!("# T\n\n{block}"))]));
+        site["en/01-first/index.html"].clone()
+    };
+    let step = "<div class=\"fl-case-text\">A &lt;gets&gt; it.</div>";
+
+    let narrated = page("editable");
+    assert!(narrated.contains(step) && narrated.contains("\"captions\":true"), "{narrated}");
+    let hidden = page("verdict=hidden");
+    assert!(hidden.contains("data-untold") && !hidden.contains(step), "{hidden}");
+}
