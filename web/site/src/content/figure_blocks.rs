@@ -153,7 +153,10 @@ fn report_warnings(code: &CodeBlock, block: &Block, setup: &Setup, prose: &mut P
             bilingual!(zh: "在课里，`{name}`不起作用", en: "`{name}` is ignored in a lesson");
         prose.report(code.line, Problem::warning(message));
     }
-    if let Some(write) = Story::with_names(&code.text, &[]).unmoved_write(setup.handle) {
+
+    // A slider that we picked may have been picked because of that very write.
+    let named_handle = block.attribute("handle").and(setup.handle);
+    if let Some(write) = Story::with_names(&code.text, &[]).unmoved_write(named_handle) {
         let line = code.line + 1 + write.line as usize;
         prose.report(line, Problem::warning(Words::of(|lang| write.message(lang))));
     }

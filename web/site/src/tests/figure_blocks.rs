@@ -14,6 +14,9 @@ store S  accepts any
 ```
 ";
 
+const UNMOVED_WRITE: &str = "```timeline\nlock L\nstore S\n0s A acquire\n2s A pause 20s\n12s B acquire\n\
+                             14s B write \"B\"\n23s A write \"A\"\n```";
+
 const TOML: &str = "title = 'T'\ndescription = 'D'\n";
 
 fn with_attributes(attributes: &str) -> String {
@@ -100,11 +103,7 @@ fn a_doubtful_block_gets_a_warning_with_its_line() {
             "en.md:3: warning: a figure can't stand inside",
         ),
         (with_attributes("theme=dark"), "en.md:3: warning: `theme` is ignored"),
-        (
-            LATE.replace("2s   A write \"price 90\"\n", "")
-                .replace("95\"\n", "95\"\n17s A write \"A\"\n"),
-            "en.md:10: warning: ",
-        ),
+        (UNMOVED_WRITE.to_owned(), "en.md:10: warning: "),
     ] {
         let text = format!("# T\n\n{block}");
         let found = problems_of(lessons("figure-warning", &[("01-first/en.md", &text)]));

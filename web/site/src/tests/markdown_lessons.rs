@@ -71,7 +71,7 @@ fn a_mistake_names_a_file_that_is_there() {
         ("01-First week/en.md", "# A", "becomes part of an address"),
         ("first/en.md", "# A", "en.md: the folder's name has to begin with a number"),
     ] {
-        let folder = lessons("no-toml", &[(file, text)]);
+        let folder = lessons("only-markdown", &[(file, text)]);
         let problems = crate::problems(&folder.join("lessons"), Author::Anybody);
         assert!(
             problems.iter().all(|problem| !problem.in_lang(Lang::Zh).contains("toml")),
