@@ -83,7 +83,7 @@ impl Page<'_> {
     }
 
     fn quiz(&mut self, code: &CodeBlock) {
-        match fencelab_quiz::read(&code.text) {
+        match fencelab_quiz::read(&code.text, self.lang) {
             Ok(quiz) => {
                 self.warn(code.line, &quiz.warnings);
                 self.say(code.line, 0, &summary(&quiz, self.lang));

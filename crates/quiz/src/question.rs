@@ -1,10 +1,14 @@
-//! Builds the question of a draft, and has its claim proved.
+//! Builds the question of a draft, and has its key proved.
 
 use crate::{
-    draft::{Draft, DraftClaim, DraftFix, DraftOption, DraftProof, Texts, plain},
+    draft::{Draft, DraftClaim, DraftFix, DraftKind, DraftOption, DraftProof, Texts, plain},
     mistake::Mistake,
-    proof::{ClaimProofs, FixProofs, Part, Proof, ProvedClaim, Prover, Refusal, Spot},
+    proof::{
+        ClaimProofs, FixProofs, Flaw, Part, Proof, ProvedClaim, Prover, Refusal, Spot,
+        run::{ExerciseFlaw, check_option, sentence_of_prediction},
+    },
 };
+use fencelab::wording::Lang;
 use fencelab_lesson::{
     Colours, Passage, Words,
     question::{
@@ -25,7 +29,7 @@ pub struct PlacedQuestion {
     pub option_lines: Vec<usize>,
     /// The language of a claim's listing.
     pub language: String,
-    /// What was proved about a claim's key, and then about its fix, each with the line of its proof.
+    /// What was proved about its key, and then about a claim's fix, each with the line of its proof.
     pub proved: Vec<(usize, Words)>,
 }
 
@@ -33,18 +37,36 @@ pub struct PlacedQuestion {
 pub fn question(
     draft: Draft,
     number: usize,
+    lang: Lang,
     prover: &mut Prover<'_>,
 ) -> Result<PlacedQuestion, Mistake> {
-    let Draft { line, id, stem, options, explanation, claim } = draft;
+    let Draft { line, id, stem, options, explanation, kind } = draft;
     let has_own_id = id.is_some();
     let id = id.unwrap_or_else(|| format!("q{number}"));
     let option_lines = options.iter().map(|option| option.line).collect();
-    let language = claim.as_ref().map(|claim| claim.language.clone()).unwrap_or_default();
 
+    let mut language = String::new();
     let mut texts = Texts::default();
     let mut sentences = Vec::new();
-    let kind = match claim {
-        Some(draft) => {
+    let kind = match kind {
+        DraftKind::Plain => Kind::Choose(plain_choice(options, &mut texts)),
+        DraftKind::Prediction(story) => {
+            let mut choose = prediction(&story, options, prover, &mut texts)?;
+            choose.list_facts_in(lang);
+            sentences.push((story.line, sentence_of_prediction()));
+            Kind::Choose(choose)
+        }
+        DraftKind::Exercise { start, solution } => {
+            let proved = prover.prove_exercise(&start.text, &solution.text);
+            let (change, sentence) = proved.map_err(|refusal| match refusal {
+                ExerciseFlaw::Start(flaw) => placed_in(&start, flaw),
+                ExerciseFlaw::Solution(flaw) => placed_in(&solution, flaw),
+            })?;
+            sentences.push((solution.line, sentence));
+            Kind::Change(change.in_lang(lang))
+        }
+        DraftKind::Claim(draft) => {
+            language.clone_from(&draft.language);
             let key_line =
                 options.iter().find(|option| option.is_right).map_or(line, |option| option.line);
             let options = claim_options(options, &mut texts)?;
@@ -55,9 +77,8 @@ pub fn question(
             let lines =
                 [draft.proof.line].into_iter().chain(draft.fix.as_ref().map(|fix| fix.proof.line));
             sentences.extend(lines.zip(proved.sentences.clone()));
-            Kind::Claim(claim_of(draft, options, proved, &mut texts))
+            Kind::Claim(claim_of(*draft, options, proved, &mut texts))
         }
-        None => Kind::Choose(plain_choice(options, &mut texts)),
     };
     let question = Question {
         stem: texts.add(stem),
@@ -82,6 +103,31 @@ fn plain_choice(options: Vec<DraftOption>, texts: &mut Texts) -> Choose<String> 
         ChooseOption::new(choice(option, texts), key)
     });
     Choose { kind: ChooseKind::Marked, options: options.collect(), ..Choose::default() }
+}
+
+fn prediction(
+    story: &DraftProof,
+    mut drafts: Vec<DraftOption>,
+    prover: &mut Prover<'_>,
+    texts: &mut Texts,
+) -> Result<Choose<String>, Mistake> {
+    prover.check_timeline(&story.text).map_err(|flaw| placed_in(story, flaw))?;
+    let all_expects: Vec<_> =
+        drafts.iter_mut().map(DraftOption::take_expectations).collect::<Result<_, _>>()?;
+
+    let mut options = Vec::new();
+    for (draft, expects) in drafts.into_iter().zip(all_expects) {
+        let DraftOption { line, is_right, .. } = draft;
+        check_option(&story.text, &expects, is_right)
+            .map_err(|Flaw { message, kind, .. }| Mistake { line, message, kind })?;
+        options.push(ChooseOption::new(choice(draft, texts), Key::Confirmed { expects, is_right }));
+    }
+    Ok(Choose {
+        kind: ChooseKind::ScoredPredict,
+        timeline: Some(story.text.clone()),
+        options,
+        ..Choose::default()
+    })
 }
 
 fn claim_options(
@@ -116,19 +162,22 @@ fn proofs(draft: &DraftClaim, is_true: bool) -> ClaimProofs {
 }
 
 fn placed(Refusal { part, flaw }: Refusal, draft: &DraftClaim, key_line: usize) -> Mistake {
-    let proof = match (part, &draft.fix) {
-        (Part::Fix | Part::WithoutFix, Some(fix)) => &fix.proof,
-        _ => &draft.proof,
-    };
-    let line = match (part, flaw.spot) {
-        (Part::Key, _) => key_line,
+    match (part, &draft.fix) {
+        (Part::Key, _) => Mistake { line: key_line, message: flaw.message, kind: flaw.kind },
+        (Part::Fix | Part::WithoutFix, Some(fix)) => placed_in(&fix.proof, flaw),
+        _ => placed_in(&draft.proof, flaw),
+    }
+}
+
+fn placed_in(proof: &DraftProof, Flaw { spot, message, kind }: Flaw) -> Mistake {
+    let line = match spot {
         // The goals that a fix inherits follow its own lines.
-        (_, Spot::Line(line)) if line as usize <= proof.text.lines().count() => {
+        Spot::Line(line) if line as usize <= proof.text.lines().count() => {
             proof.line + line as usize
         }
         _ => proof.line,
     };
-    Mistake { line, message: flaw.message, kind: flaw.kind }
+    Mistake { line, message, kind }
 }
 
 fn claim_of(

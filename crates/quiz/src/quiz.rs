@@ -9,6 +9,7 @@ use crate::{
     proof::Prover,
     question::{PlacedQuestion, question},
 };
+use fencelab::wording::Lang;
 use fencelab_lesson::bilingual;
 
 /// A block without mistakes.
@@ -20,12 +21,13 @@ pub struct QuizBlock {
     pub warnings: Vec<Mistake>,
 }
 
-/// Reads the text between the fences of a `fencelab-quiz` block, and runs its proofs.
+/// Reads the text between the fences of a `fencelab-quiz` block, and runs its proofs. What we add to its questions, such
+/// as the labels of buttons, is in `lang`.
 ///
 /// # Errors
 /// The first mistake of each question.
-pub fn read(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
-    let block = read_for_lesson(text)?;
+pub fn read(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
+    let block = read_for_lesson(text, lang)?;
     let mistakes: Vec<_> = block.questions.iter().filter_map(misspelt_belief).collect();
     if mistakes.is_empty() { Ok(block) } else { Err(mistakes) }
 }
@@ -34,7 +36,7 @@ pub fn read(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
 ///
 /// # Errors
 /// The first mistake of each question.
-pub fn read_for_lesson(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
+pub fn read_for_lesson(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
     let mut warnings = Vec::new();
     let sections = checked_sections(text, &mut warnings).map_err(|mistake| vec![mistake])?;
 
@@ -43,7 +45,7 @@ pub fn read_for_lesson(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
     let mut mistakes = Vec::new();
     for (number, nodes) in (1..).zip(sections) {
         let read = Draft::read(nodes, &mut warnings)
-            .and_then(|draft| question(draft, number, &mut prover));
+            .and_then(|draft| question(draft, number, lang, &mut prover));
         match read.and_then(|placed| with_unique_id(placed, &questions)) {
             Ok(placed) => questions.push(placed),
             Err(mistake) => mistakes.push(mistake),

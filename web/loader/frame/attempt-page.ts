@@ -45,9 +45,9 @@ const spareSources = (): SpareSource[] => JSON.parse(spareList()?.dataset["spare
 export const pageLesson = (): string | undefined =>
   (document.querySelector<HTMLElement>(SCORED) ?? spareList())?.dataset["lesson"];
 
-// A prediction is right or wrong by luck, so it doesn't count.
+// A prediction that comes before its lesson has taught anything doesn't count.
 const scoredIn = (island: Element): HTMLElement[] => [
-  ...island.querySelectorAll<HTMLElement>("[data-item]:not([data-kind=predict])"),
+  ...island.querySelectorAll<HTMLElement>("[data-item]:not([data-unscored])"),
 ];
 const idOf = (question: HTMLElement): string => question.dataset["item"] ?? "";
 const isLevel = ({ src }: Source): boolean => src.startsWith("level-");

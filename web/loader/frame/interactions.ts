@@ -16,18 +16,20 @@ export interface Answer {
   correct: boolean;
   confidence: string;
   option?: string;
+  options?: string[];
   belief?: string;
 }
 
 // SCORM 1.2 keeps 255 characters, and `standIn` in scorm-api.ts adds one.
 const TEXT_MAX = 254;
 
-const KINDS_WITH_OPTIONS = ["choice", "happened", "schedule"];
+const KINDS_WITH_OPTIONS = ["choice", "happened", "schedule", "predict"];
 
 // What a response begins with. It's the same in both languages, and in any order of the options.
-export function responseCode({ kind, correct, option, belief }: Answer): string {
+export function responseCode({ kind, correct, option, options, belief }: Answer): string {
   if (correct) return "correct";
-  if (option !== undefined) return belief ?? `wrong/${option}`;
+  const picked = options?.join("+") ?? option;
+  if (picked !== undefined) return belief ?? `wrong/${picked}`;
   return KINDS_WITH_OPTIONS.includes(kind) ? "dont-know" : "wrong";
 }
 

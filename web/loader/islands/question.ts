@@ -5,11 +5,13 @@ export interface Question {
   id: string;
   stem: string;
   kind:
-    | { choose: { options: { choice: Choice; key: { expects: string } | { marked: boolean } }[] } }
+    | { choose: { timeline?: string | null; options: { choice: Choice; key: Key }[] } }
     | { claim: { code: string; says: string; options: { choice: Choice; agrees: boolean; is_right: boolean }[] } }
-    | { change: { solution: string; controls: { versions: { text: string }[] } } }
+    | { change: { timeline: string; goal: string; solution: string; controls: { versions: { text: string }[] } } }
     | { order: object };
 }
+
+type Key = { expects: string } | { marked: boolean } | { confirmed: { is_right: boolean } };
 
 export interface Choice {
   id: string;
@@ -19,7 +21,7 @@ export interface Choice {
 
 // An option of any kind of question.
 export interface QuestionOption extends Choice {
-  // Whether its author has marked it as right. Where a run decides, no option is marked.
+  // Whether its author has marked it as right. Where only a run decides, no option is marked.
   isMarked: boolean;
   // In a claim, whether the option says yes.
   agrees?: boolean;
@@ -30,7 +32,11 @@ export function optionsOf({ kind }: Question): QuestionOption[] {
     return kind.claim.options.map(({ choice, agrees, is_right }) => ({ ...choice, agrees, isMarked: is_right }));
   }
   if ("choose" in kind) {
-    return kind.choose.options.map(({ choice, key }) => ({ ...choice, isMarked: "marked" in key && key.marked }));
+    return kind.choose.options.map(({ choice, key }) => ({ ...choice, isMarked: isMarked(key) }));
   }
   return [];
+}
+
+function isMarked(key: Key): boolean {
+  return "confirmed" in key ? key.confirmed.is_right : "marked" in key && key.marked;
 }

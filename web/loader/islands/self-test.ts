@@ -44,9 +44,9 @@ function hideIfAnswered(early: HTMLElement): void {
 // On a slow connection, a reader answers the first question before the quiz is awake. The quiz then gets the same taps.
 function keepEarlyTaps(early: HTMLElement): void {
   const buttons = [...early.querySelectorAll("button")];
-  const chosen = (): HTMLInputElement | null => early.querySelector("input:checked");
+  const chosen = (): HTMLInputElement[] => [...early.querySelectorAll<HTMLInputElement>("input:checked")];
   const enableButtons = (): void => {
-    for (const button of buttons) button.disabled = button.name === "next" && chosen() === null;
+    for (const button of buttons) button.disabled = button.name === "next" && chosen().length === 0;
   };
   enableButtons();
   early.addEventListener("change", enableButtons);
@@ -65,11 +65,13 @@ function keepEarlyTaps(early: HTMLElement): void {
     // A reader who has come back may be at another question.
     const live = island?.querySelector(`[data-item="${early.dataset["item"]}"]:not(.fl-other-question)`);
     if (!live) return;
-    const option = [...live.querySelectorAll("input")].find((input) => input.value === chosen()?.value);
-    option?.click();
-    focusOn(option);
-    // The quiz enables its button when it draws that choice.
-    await new Promise((resolve) => setTimeout(resolve));
+    for (const { value } of chosen()) {
+      const option = [...live.querySelectorAll("input")].find((input) => input.value === value);
+      option?.click();
+      focusOn(option);
+      // The quiz takes the next tap, and enables its button, when it has drawn that choice.
+      await new Promise((resolve) => setTimeout(resolve));
+    }
     if (pressed) live.querySelector<HTMLElement>(`button[name=${pressed}]`)?.click();
   };
   island?.addEventListener("fencelab-awake", () => void repeat(), { once: true });

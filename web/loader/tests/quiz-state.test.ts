@@ -22,7 +22,9 @@ const WHEN = "When?: *late never";
 // The state after these options of the first question. "?" is "I don't know".
 function stateAfter(options: string, questions = quiz(WHO), earlier = ""): string {
   const attempt = restored(earlier);
-  for (const option of options) attempt.record(questions, "q1", option === "?" ? undefined : option);
+  for (const option of options) {
+    attempt.record(questions, { question: "q1", correct: false, ...(option === "?" ? {} : { option }) });
+  }
   return attempt.state;
 }
 
@@ -39,7 +41,7 @@ function opened(state: string, questions: Question[]): string[] {
     const shown = attempt.shown(questions, firstCounts);
     const { score, answered } = attempt.score(questions, firstCounts);
     assert.equal(answered, shown.length);
-    return [...shown.map(({ question, option }) => question + (option ?? "?")), score * questions.length].join(" ");
+    return [...shown.map(({ question, options }) => question + (options.sort().join("") || "?")), score * questions.length].join(" ");
   });
 }
 
@@ -100,6 +102,37 @@ test("a replaced option takes only its own try with it, and a wrong first answer
 
 test("an answer comes back with its question, even if the reader has answered another one meanwhile", () => {
   assert.deepEqual(opened(stateAfter("a", quiz(WHEN), stateAfter("a")), quiz(WHO, WHEN)), ["q1a q2a 1", "q1a q2a 1"]);
+});
+
+test("ticks are right if all of them are, by today's keys", () => {
+  const two = quiz("Which?: *lock nobody *store");
+  const ticked = (...tries: string[]): string => {
+    const attempt = restored("");
+    for (const ids of tries) attempt.record(two, { question: "q1", correct: false, options: [...ids] });
+    return attempt.state;
+  };
+  assert.deepEqual(opened(ticked("a", "abc", "ca"), two), ["q1a 0", "q1ac 1"]);
+  assert.deepEqual(opened(ticked("ac"), quiz("Which?: *store *lock nobody")), ["q1ab 1", "q1ab 1"]);
+  assert.deepEqual(opened(ticked("ac"), quiz("Which?: *lock *nobody *store")), ["q1ac 0", "q1ac 0"]);
+  assert.deepEqual(opened(ticked("ac"), quiz("Which?: *lock nobody *cron")), NOTHING);
+});
+
+test("an exercise keeps the text that solved it, stays open after a miss, and is new with another goal", () => {
+  const exercise = (goal: string): Question[] => [
+    { id: "q1", stem: "Fix it.", kind: { change: { timeline: "start", goal, solution: "", controls: { versions: [] } } } },
+  ];
+  const after = (texts: string[], goal = "safe"): unknown[] => {
+    const attempt = restored("");
+    for (const text of texts) attempt.record(exercise("safe"), { question: "q1", correct: text === "solved", text });
+    const again = restored(attempt.state);
+    const scores = [true, false].map((firstCounts) => again.score(exercise(goal), firstCounts).score);
+    return [...scores, ...again.shown(exercise(goal), true).map(({ text }) => text ?? "given up")];
+  };
+  assert.deepEqual(after(["solved"]), [1, 1, "solved"]);
+  assert.deepEqual(after(["other"]), [0, 0]);
+  assert.deepEqual(after(["other", "solved"]), [0, 1, "solved"]);
+  assert.deepEqual(after(["start"]), [0, 0, "given up"]);
+  assert.deepEqual(after(["solved"], "safer"), [0, 0]);
 });
 
 test("a damaged state is refused, and changes nothing", () => {

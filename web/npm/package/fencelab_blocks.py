@@ -17,24 +17,27 @@ BLOCK = re.compile(
     re.MULTILINE,
 )
 LANGUAGE = re.compile(r"\s*(fencelab-quiz|timeline)(?![\w.-])", re.IGNORECASE)
+RELATIVE_PICTURE = re.compile(r"!\[[^\]\n]*\]\(<?(?![/<]|[\w+.-]+:)")
 # MyST's directives, such as ```{note}, have Markdown inside.
 DIRECTIVE = re.compile(r"\{(?!code|literal)[\w-]+\}")
 
 
-def convert(markdown: str) -> str:
-    """Returns the page with HTML in place of each block that may be ours."""
-    return BLOCK.sub(convert_block, markdown.replace("\r\n", "\n"))
+def convert(markdown: str, to_pictures: str = "") -> str:
+    """Returns the page with HTML in place of each block that may be ours. A quiz's pictures get `to_pictures` in front."""
+    return BLOCK.sub(lambda block: convert_block(block, to_pictures), markdown.replace("\r\n", "\n"))
 
 
-def convert_block(block: re.Match[str]) -> str:
+def convert_block(block: re.Match[str], to_pictures: str) -> str:
     language = LANGUAGE.match(block["info"])
     if DIRECTIVE.match(block["info"]):
-        return block[0].replace(block["text"], convert(block["text"]), 1)
+        return block[0].replace(block["text"], convert(block["text"], to_pictures), 1)
     if not language:
         return block[0]
 
     start = block["indent"] + (block["bullet"] or "")
     text = re.sub(rf"(?m)^[ \t>]{{0,{len(start)}}}", "", block["text"])
+    if language[1].lower() == "fencelab-quiz":
+        text = RELATIVE_PICTURE.sub(rf"\g<0>{to_pictures}", text)
     attributes = f'data-fencelab-fence="{escape(block["info"])}" data-fencelab-text="{escape(text)}"'
     # A timeline stays readable without scripts, and may be another tool's.
     code = f'<code class="language-timeline">{escape(text)}</code>' if language[1].lower() == "timeline" else ""
@@ -46,9 +49,11 @@ def escape(text: str) -> str:
     return re.sub(r"[\t\n!-/:-@\[-`{-~]", lambda sign: f"&#{ord(sign[0])};", text)
 
 
-def on_page_markdown(markdown: str, **_: object) -> str:
+def on_page_markdown(markdown: str, page: Any, config: Any, **_: object) -> str:
     """MkDocs calls this for each page."""
-    return convert(markdown)
+    # MkDocs publishes notes.md as notes/index.html, one folder below its pictures.
+    has_own_folder = config["use_directory_urls"] and not page.is_index
+    return convert(markdown, "../" if has_own_folder else "")
 
 
 def setup(app: Any) -> dict[str, bool]:

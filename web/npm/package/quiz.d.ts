@@ -7,15 +7,19 @@ export interface FencelabAnswer {
   lesson: string;
   /** The question's id: `q1`, `q2` and so on, unless its heading has one. */
   question: string;
-  /** `"choice"`, also for a claim. */
+  /** `"predict"` for a prediction, `"break"`, `"fix"` or `"place"` for an exercise, and otherwise `"choice"`. */
   kind: string;
   correct: boolean;
   /** `"guess"` after "I'm guessing". */
   confidence: "guess" | "";
   /** The chosen option's id: `a`, `b` and so on as written, unless it has one. Absent for "I don't know". */
   option?: string;
-  /** The belief that this option states. */
+  /** In place of `option`, where several answers are right: the ids of all that were ticked. */
+  options?: string[];
+  /** The belief that a chosen option states. */
   belief?: string;
+  /** In an exercise, the timeline that the reader has made. A reader who asks for the solution hands in the start. */
+  text?: string;
 }
 
 /** How far a reader has come. */

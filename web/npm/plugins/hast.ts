@@ -20,7 +20,7 @@ export function toHtml(node: ElementContent): string {
   for (const [name, value] of Object.entries(node.properties)) {
     html += value === true ? ` ${name}` : ` ${name}="${escaped(String(value))}"`;
   }
-  if (node.tagName === "input") return `${html}>`;
+  if (node.tagName === "input" || node.tagName === "img") return `${html}>`;
   return `${html}>${node.children.map(toHtml).join("")}</${node.tagName}>`;
 }
 

@@ -11,17 +11,25 @@ const PASSAGE = "margin-block:0.4em";
 const LISTING = `${PASSAGE};padding:8px 10px;border:${LINE};border-radius:8px;font:0.875em/1.5 monospace;white-space:pre-wrap`;
 const QUOTATION = `${PASSAGE};padding-left:0.7em;border-left:${LINE}`;
 const ROW = `${PASSAGE};display:flex;gap:0.5em`;
+const CELL = `padding:4px 10px;border:${LINE}`;
 
-export function printedQuiz(questions: PrintedQuestion[]): Element {
-  return element("div", {}, ...questions.map(question));
+// `pictures` also has those that follow an answer. The live quiz asks these elements where the site's bundler has put them.
+export function printedQuiz(questions: PrintedQuestion[], pictures: string[]): Element {
+  const all = pictures.map((address) => picture(address, { alt: "", "data-picture": address, loading: "lazy" }));
+  return element("div", {}, ...questions.map(question), ...(all.length > 0 ? [element("div", { hidden: true }, ...all)] : []));
 }
 
-function question({ title, stem, says, options }: PrintedQuestion): Element {
+// Without its dot, a bundler takes a path for the name of a package.
+function picture(address: string, properties: Element["properties"]): Element {
+  return element("img", { src: /^\.{0,2}\//.test(address) ? address : `./${address}`, ...properties });
+}
+
+function question({ title, stem, says, has_boxes, options }: PrintedQuestion): Element {
   const claim =
     says.length === 0 ? [] : [element("div", { style: PASSAGE }, element("b", {}, "“", ...text(says), "”"))];
   const rows = options.map((option) => {
     const verdict = option.verdict === "" ? [] : [element("b", {}, option.verdict)];
-    return row("○", [...verdict, ...text(option.text)]);
+    return row(has_boxes ? "☐" : "○", [...verdict, ...text(option.text)]);
   });
   return element(
     "div",
@@ -50,15 +58,22 @@ function passage(part: Passage): Element {
     case "listing":
       // Vue keeps the indentation only in a `<pre>`, and Docusaurus only in a `<code>` within that.
       return element("pre", { style: LISTING }, element("code", {}, part.code));
+    case "table":
+      return element("table", { style: `${PASSAGE};border-collapse:collapse` }, element("tbody", {}, ...part.rows.map(tableRow)));
   }
+}
+
+function tableRow(cells: Span[][], place: number): Element {
+  return element("tr", {}, ...cells.map((cell) => element(place === 0 ? "th" : "td", { style: CELL }, ...cell.map(span))));
 }
 
 function row(marker: string, content: ElementContent[]): Element {
   return element("div", { style: ROW }, element("span", {}, `${marker} `), element("div", {}, ...content));
 }
 
-function span({ text: value, is_code, is_strong, is_emphasised, link }: Span): ElementContent {
+function span({ text: value, is_code, is_strong, is_emphasised, link, picture: address }: Span): ElementContent {
   let content: ElementContent = { type: "text", value };
+  if (address !== undefined) content = picture(address, { alt: value, style: "max-width:100%" });
   if (is_code) content = element("code", {}, content);
   if (is_strong) content = element("strong", {}, content);
   if (is_emphasised) content = element("em", {}, content);

@@ -7,12 +7,12 @@ import { printedQuiz } from "./printed";
 import { HOST, notes, type Rendered } from "./rendered";
 
 export function renderQuiz(text: string, attributes: Record<string, string>, isChinese: boolean): Rendered {
-  const { printed, mistakes, warnings } = readQuiz(text, isChinese);
+  const { printed, pictures, mistakes, warnings } = readQuiz(text, isChinese);
   if (mistakes.length > 0) {
     const note = notes(mistakes.map((mistake) => asMistake(mistake, text, isChinese)));
     // The code has the answers.
     return { kind: "mistakes", note, keepsCode: false, mistakes, warnings };
   }
-  const quiz = element("fencelab-quiz", { ...attributes, text, style: HOST }, printedQuiz(printed));
+  const quiz = element("fencelab-quiz", { ...attributes, text, style: HOST }, printedQuiz(printed, pictures));
   return { kind: "element", element: quiz, warnings };
 }

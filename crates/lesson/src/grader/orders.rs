@@ -36,14 +36,19 @@ pub fn says_holds(claims: &[FinalClaim]) -> bool {
     claims.iter().any(|claim| matches!(claim, FinalClaim::Holds(_)))
 }
 
-/// Checks each `expect … holds` among these claims in every order of a timeline. `None` if all are true.
-pub fn unproved(timeline: &str, claims: &[FinalClaim], explorer: Explorer) -> Option<Unproved> {
-    let mut properties = claims.iter().filter_map(|claim| match claim {
+/// What these claims rule out in every order.
+pub fn properties_to_explore(claims: &[FinalClaim]) -> impl Iterator<Item = Property> + Clone {
+    claims.iter().filter_map(|claim| match claim {
         // No store knows who holds the lock, so these claims are about one run.
         FinalClaim::Holds(Property::NonHolderWriteAccepted | Property::TwoBelieveTheyHold) => None,
         FinalClaim::Holds(property) => Some(*property),
         _ => None,
-    });
+    })
+}
+
+/// Checks each `expect … holds` among these claims in every order of a timeline. `None` if all are true.
+pub fn unproved(timeline: &str, claims: &[FinalClaim], explorer: Explorer) -> Option<Unproved> {
+    let mut properties = properties_to_explore(claims);
     let first = properties.clone().next()?;
     let parsed = parse(&without_goals(timeline));
     let Some(report) = explorer.report(&parsed, &mut |_| ControlFlow::Continue(())) else {

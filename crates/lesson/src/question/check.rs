@@ -1,4 +1,4 @@
-//! Checks a quiz by running it: exactly one right answer, and a timeline that refutes each wrong
+//! Checks a quiz by running it: exactly the right answers, and a timeline that refutes each wrong
 //! one.
 
 mod problem;
@@ -44,17 +44,19 @@ pub fn check(quiz: &Quiz, langs: &[Lang]) -> Vec<Problem> {
         problems.lengths(&path, question);
         match &question.kind {
             Kind::Choose(choose) if choose.kind == ChooseKind::Marked => {
-                let marks = choose.options.iter().map(|option| choose.is_right(option)).collect();
-                problems.marks(&path, marks, ProblemCode::NotOneMarked);
+                let is_unmarked = question.right_choices().is_empty();
+                problems.add_if(is_unmarked, ProblemCode::NoneMarked, &path);
             }
             Kind::Choose(choose) => problems.choose(&path, choose),
-            Kind::Claim(claim) => {
-                let marks = claim.options.iter().map(|option| option.is_right).collect();
-                problems.marks(&path, marks, ProblemCode::NotOneVerdict);
+            Kind::Claim(_) => {
+                let has_one_key = question.right_choices().len() == 1;
+                problems.add_if(!has_one_key, ProblemCode::NotOneVerdict, &path);
             }
             Kind::Change(change) => problems.change(&path, change),
             Kind::Order(order) => problems.order(&path, order),
         }
+        let has_no_choice = question.has_options() && question.choices().len() < 2;
+        problems.add_if(has_no_choice, ProblemCode::OneAnswer, &path);
     }
     problems.found
 }
@@ -120,12 +122,6 @@ impl Problems<'_> {
         }
     }
 
-    /// `marks` says of each option whether its author has marked it as right.
-    fn marks(&mut self, path: &str, marks: Vec<bool>, not_one: ProblemCode) {
-        self.add_if(marks.iter().filter(|is_right| **is_right).count() != 1, not_one, path);
-        self.add_if(marks.len() < 2, ProblemCode::OneAnswer, path);
-    }
-
     fn choose(&mut self, path: &str, choose: &Choose) {
         let mut right = 0;
         let mut wrong = 0;
@@ -134,6 +130,9 @@ impl Problems<'_> {
             let timeline = choose.timeline_of(option);
             match holds(timeline, option.key.expects()) {
                 Err(error) => self.add(ProblemCode::Unreadable, &path, &error.message),
+                Ok(is_met) if option.key.mark() == Some(!is_met) => {
+                    self.add(ProblemCode::WrongMark, &path, &Words::default());
+                }
                 Ok(true) => {
                     right += 1;
                     // The other kinds are about one run.
@@ -144,15 +143,15 @@ impl Problems<'_> {
                 Ok(false) => {
                     wrong += 1;
                     // A prediction's own run is shown next.
-                    if choose.kind != ChooseKind::Predict {
+                    if !choose.kind.is_prediction() {
                         self.refutation(&path, option);
                     }
                 }
             }
         }
         self.add_if(wrong == choose.options.len(), ProblemCode::NoRightAnswer, path);
-        self.add_if(right > 1, ProblemCode::SeveralRightAnswers, path);
-        self.add_if(choose.options.len() < 2, ProblemCode::OneAnswer, path);
+        let is_ambiguous = right > 1 && !choose.has_several_answers();
+        self.add_if(is_ambiguous, ProblemCode::SeveralRightAnswers, path);
         self.add_if(wrong > WRONG_MAX, ProblemCode::TooManyWrongAnswers, path);
     }
 

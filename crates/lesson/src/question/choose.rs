@@ -1,4 +1,4 @@
-//! A question with options, of which a run or the author picks the right one.
+//! A question with options, of which a run or the author picks the right ones.
 
 use super::{
     choice::Choice,
@@ -33,8 +33,19 @@ fencelab::words! {
     Happened = "happened",
     /// Timelines, of which one meets a goal.
     Schedule = "schedule",
-    /// What will happen: asked before a timeline is shown, and answered by its run.
+    /// What will happen: asked before a timeline is shown, and answered by its run. A lesson asks that before it has
+    /// taught anything, so it has no score.
     Predict = "predict",
+    /// The same as a question of a quiz.
+    ScoredPredict = "predict",
+}
+
+impl ChooseKind {
+    /// Whether the picture stops at a question mark, and plays on after the answer.
+    #[must_use]
+    pub fn is_prediction(self) -> bool {
+        matches!(self, Self::Predict | Self::ScoredPredict)
+    }
 }
 
 /// Options to choose from.
@@ -50,7 +61,7 @@ pub struct Choose<Text = Words> {
     pub facts: Text,
     /// Whether the picture waits for the answer, because it would tell.
     pub hides_picture: bool,
-    /// One of them is right.
+    /// One of them is right, unless the author has marked several.
     pub options: Vec<ChooseOption<Text>>,
 }
 
@@ -77,6 +88,13 @@ pub enum Key {
     Expects(String),
     /// There's no timeline, and the author says so.
     Marked(bool),
+    /// The author says so, and the build has refused the question unless its run agrees.
+    Confirmed {
+        /// As in [`Self::Expects`].
+        expects: String,
+        /// The author's mark.
+        is_right: bool,
+    },
 }
 
 impl Key {
@@ -84,8 +102,17 @@ impl Key {
     #[must_use]
     pub fn expects(&self) -> &str {
         match self {
-            Self::Expects(lines) => lines,
+            Self::Expects(expects) | Self::Confirmed { expects, .. } => expects,
             Self::Marked(_) => "",
+        }
+    }
+
+    /// Whether the author has marked the option as right. `None` if only a run says so.
+    #[must_use]
+    pub fn mark(&self) -> Option<bool> {
+        match self {
+            Self::Expects(_) => None,
+            Self::Marked(is_right) | Self::Confirmed { is_right, .. } => Some(*is_right),
         }
     }
 }
@@ -108,12 +135,15 @@ impl<Text> Choose<Text> {
         option.timeline.as_deref().or(self.timeline.as_deref()).unwrap_or_default()
     }
 
-    /// Runs the option's timeline, if there is one.
+    /// Runs the option's timeline, unless it's marked.
     pub fn is_right(&self, option: &ChooseOption<Text>) -> bool {
-        match &option.key {
-            Key::Expects(lines) => holds(self.timeline_of(option), lines) == Ok(true),
-            Key::Marked(is_right) => *is_right,
-        }
+        let is_met = || holds(self.timeline_of(option), option.key.expects()) == Ok(true);
+        option.key.mark().unwrap_or_else(is_met)
+    }
+
+    /// Whether readers tick boxes, because more than one option is right.
+    pub fn has_several_answers(&self) -> bool {
+        self.options.iter().filter(|option| option.key.mark() == Some(true)).count() > 1
     }
 
     /// The timelines that it's about.
@@ -128,8 +158,8 @@ impl<Text> Choose<Text> {
 
     pub(super) fn map<New>(&self, convert: &mut impl FnMut(TextRole, &Text) -> New) -> Choose<New> {
         // A prediction is answered by its run.
-        let is_prediction = self.kind == ChooseKind::Predict;
-        let feedback_role = if is_prediction { TextRole::Optional } else { TextRole::Reason };
+        let feedback_role =
+            if self.kind.is_prediction() { TextRole::Optional } else { TextRole::Reason };
         let options = self.options.iter().map(|option| ChooseOption {
             choice: option.choice.map(feedback_role, convert),
             key: option.key.clone(),
@@ -158,10 +188,11 @@ impl Choose {
     /// Gives the question the facts that all its timelines share and that decide its answer, and each option the rest
     /// of its own. The build does this, so that pages don't have to download the code for it.
     pub fn list_facts(&mut self) {
-        let expects = self.all_expects();
-        let simplest: Vec<_> = self.timelines().map(|text| only_deciding(text, &expects)).collect();
-        let zh = self.facts_in(Lang::Zh, &simplest);
-        let en = self.facts_in(Lang::En, &simplest);
+        let simplest = self.simplest_timelines();
+        let [zh, en] = [Lang::Zh, Lang::En].map(|lang| {
+            let names = map_names(&self.names, &mut |_, name| name.to_lang(lang));
+            self.facts_in(lang, &names, &simplest)
+        });
 
         self.facts = Words { zh: zh.shared, en: en.shared };
         let of_options = zh.of_options.into_iter().zip(en.of_options);
@@ -169,11 +200,33 @@ impl Choose {
             option.facts = Words { zh, en };
         }
     }
+}
 
-    /// `simplest` has its timelines without the settings that decide nothing.
-    fn facts_in(&self, lang: Lang, simplest: &[Timeline]) -> ListedFacts {
-        let names = map_names(&self.names, &mut |_, name| name.to_lang(lang));
-        let facts = |timeline: Timeline| facts_of(timeline, &names, lang);
+impl Choose<String> {
+    /// [`Choose::list_facts`] for a question in one language.
+    pub fn list_facts_in(&mut self, lang: Lang) {
+        let facts = self.facts_in(lang, &self.names, &self.simplest_timelines());
+        self.facts = facts.shared;
+        for (option, own) in self.options.iter_mut().zip(facts.of_options) {
+            option.facts = own;
+        }
+    }
+}
+
+impl<Text> Choose<Text> {
+    /// Its timelines without the settings that decide nothing.
+    fn simplest_timelines(&self) -> Vec<Timeline> {
+        let expects = self.all_expects();
+        self.timelines().map(|text| only_deciding(text, &expects)).collect()
+    }
+
+    fn facts_in(
+        &self,
+        lang: Lang,
+        names: &[(String, String)],
+        simplest: &[Timeline],
+    ) -> ListedFacts {
+        let facts = |timeline: Timeline| facts_of(timeline, names, lang);
         let gap = pick!(lang, zh: "", en: " ");
 
         let mut all = self.timelines().map(|text| facts(parse(text).timeline));

@@ -11,6 +11,7 @@ use super::{
 use crate::text::{Formatted, Passage, Words};
 use fencelab::wording::Lang;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// A group of questions.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -64,10 +65,34 @@ pub enum Answer {
     Nothing,
     /// The id of an option.
     Chosen(String),
+    /// The ids of options, where several are right.
+    Ticked(BTreeSet<String>),
     /// The changed timeline.
     Changed(String),
     /// The places of steps.
     Ordered(Vec<usize>),
+}
+
+impl Answer {
+    /// Whether it has chosen or ticked the option with this id.
+    #[must_use]
+    pub fn picks(&self, option: &str) -> bool {
+        match self {
+            Self::Chosen(id) => id == option,
+            Self::Ticked(ids) => ids.contains(option),
+            Self::Nothing | Self::Changed(_) | Self::Ordered(_) => false,
+        }
+    }
+
+    /// The answer after a tap on this option's box.
+    #[must_use]
+    pub fn toggled(&self, option: &str) -> Self {
+        let mut ids = if let Self::Ticked(ids) = self { ids.clone() } else { BTreeSet::new() };
+        if !ids.remove(option) {
+            ids.insert(option.to_owned());
+        }
+        if ids.is_empty() { Self::Nothing } else { Self::Ticked(ids) }
+    }
 }
 
 impl Quiz {
@@ -96,6 +121,7 @@ impl Question<String> {
                 change.grade(text, Lang::En).is_right()
             }
             (Kind::Order(order), Answer::Ordered(places)) => order.is_right(places),
+            _ if self.has_several_answers() => *answer == self.right_answer(),
             _ => self.chosen(answer).is_some_and(|choice| self.is_right(choice)),
         }
     }
@@ -181,9 +207,19 @@ impl<Text> Question<Text> {
         }
     }
 
-    /// Whether it's a prediction, which is asked before a timeline is run, and has no score.
+    /// Whether it's a prediction, which is asked before a timeline is run.
     pub fn is_prediction(&self) -> bool {
-        matches!(self.kind, Kind::Choose(Choose { kind: ChooseKind::Predict, .. }))
+        matches!(&self.kind, Kind::Choose(choose) if choose.kind.is_prediction())
+    }
+
+    /// Whether its answer counts. Only a prediction that stands by itself in a lesson doesn't.
+    pub fn is_scored(&self) -> bool {
+        !matches!(self.kind, Kind::Choose(Choose { kind: ChooseKind::Predict, .. }))
+    }
+
+    /// Whether readers tick boxes, because more than one option is right.
+    pub fn has_several_answers(&self) -> bool {
+        matches!(&self.kind, Kind::Choose(choose) if choose.has_several_answers())
     }
 
     /// The timeline that it's about, or that the reader starts with.
@@ -208,7 +244,7 @@ impl<Text> Question<Text> {
     /// Whether it has a single try where only first answers score. What is dragged or ordered is solved by trying.
     pub fn has_one_try(&self) -> bool {
         match &self.kind {
-            Kind::Choose(_) | Kind::Claim(_) => !self.is_prediction(),
+            Kind::Choose(_) | Kind::Claim(_) => self.is_scored(),
             Kind::Change(change) => change.controls.is_choice(),
             Kind::Order(_) => false,
         }
@@ -232,10 +268,18 @@ impl<Text> Question<Text> {
         }
     }
 
-    /// The option that an answer has chosen.
+    /// The options that an answer has chosen or ticked.
+    pub fn picked(&self, answer: &Answer) -> Vec<&Choice<Text>> {
+        self.choices().into_iter().filter(|choice| answer.picks(&choice.id)).collect()
+    }
+
+    /// The option that an answer has chosen. Of ticked ones, it's a wrong one, if possible with a belief.
     pub fn chosen(&self, answer: &Answer) -> Option<&Choice<Text>> {
-        let Answer::Chosen(id) = answer else { return None };
-        self.choices().into_iter().find(|choice| choice.id == *id)
+        let mut picked = self.picked(answer);
+        if matches!(answer, Answer::Ticked(_)) {
+            picked.retain(|choice| !self.is_right(choice));
+        }
+        picked.into_iter().min_by_key(|choice| choice.belief.is_none())
     }
 
     /// The option that an answer has chosen, if that's a wrong one.
@@ -243,7 +287,7 @@ impl<Text> Question<Text> {
         self.chosen(answer).filter(|choice| !self.is_right(choice))
     }
 
-    /// Whether this is its right option.
+    /// Whether this option is right.
     pub fn is_right(&self, choice: &Choice<Text>) -> bool {
         match &self.kind {
             Kind::Choose(choose) => choose.option(choice).is_some_and(|own| choose.is_right(own)),
@@ -252,9 +296,19 @@ impl<Text> Question<Text> {
         }
     }
 
-    /// The right option.
-    pub fn right_choice(&self) -> Option<&Choice<Text>> {
-        self.choices().into_iter().find(|choice| self.is_right(choice))
+    /// The right options.
+    pub fn right_choices(&self) -> Vec<&Choice<Text>> {
+        self.choices().into_iter().filter(|choice| self.is_right(choice)).collect()
+    }
+
+    /// The answer that picks the right options.
+    pub fn right_answer(&self) -> Answer {
+        let mut ids = self.right_choices().into_iter().map(|choice| choice.id.clone());
+        if self.has_several_answers() {
+            Answer::Ticked(ids.collect())
+        } else {
+            ids.next().map_or(Answer::Nothing, Answer::Chosen)
+        }
     }
 
     /// Whether one of its options states this belief.

@@ -9,7 +9,7 @@ const GUESS: &str = "0";
 /// An answer that was checked. It has ids, so that a question can be reordered and reworded.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StoredAnswer {
-    /// The id of an option, the ids of steps with spaces between them, or a timeline. Empty for "I don't know".
+    /// The id of an option, the ids of ticked options or of steps with spaces between them, or a timeline. Empty for "I don't know".
     pub given: String,
     /// Whether the reader has said that it's a guess.
     pub is_guess: bool,
@@ -18,9 +18,10 @@ pub struct StoredAnswer {
 impl StoredAnswer {
     /// What is stored of an answer to this question.
     #[must_use]
-    pub fn new(question: &Question<String>, answer: &Answer, is_guess: bool) -> Self {
+    pub fn new<Text>(question: &Question<Text>, answer: &Answer, is_guess: bool) -> Self {
         let given = match (answer, &question.kind) {
             (Answer::Chosen(text) | Answer::Changed(text), _) => text.clone(),
+            (Answer::Ticked(ids), _) => Vec::from_iter(ids.iter().cloned()).join(" "),
             (Answer::Ordered(places), Kind::Order(order)) => {
                 let ids = places.iter().map(|place| order.steps[*place].id.as_str());
                 ids.collect::<Vec<_>>().join(" ")
@@ -35,6 +36,10 @@ impl StoredAnswer {
     pub fn answer_to(self, question: &Question<String>) -> Option<Answer> {
         match &question.kind {
             Kind::Choose(_) | Kind::Claim(_) if self.given.is_empty() => Some(Answer::Nothing),
+            Kind::Choose(choose) if choose.has_several_answers() => {
+                let answer = Answer::Ticked(self.given.split(' ').map(str::to_owned).collect());
+                (question.picked(&answer).len() == self.given.split(' ').count()).then_some(answer)
+            }
             Kind::Choose(_) | Kind::Claim(_) => {
                 let answer = Answer::Chosen(self.given);
                 question.chosen(&answer).is_some().then_some(answer)

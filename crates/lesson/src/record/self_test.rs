@@ -54,7 +54,7 @@ pub struct TestForm {
     pub current: Vec<String>,
     /// The questions before any was replaced. Up to 346db866, an attempt didn't list its own.
     pub original: Vec<String>,
-    /// The right option of each question that the test has or had.
+    /// For each question that the test has or had, what a right answer [gives](StoredAnswer::given).
     pub keys: BTreeMap<String, String>,
 }
 

@@ -84,7 +84,7 @@ impl<Cards: Store> Memory<Cards> {
         for topic in touched() {
             let moved = if !answer.is_right {
                 self.after_wrong_answer(topic, answer)
-            } else if item.is_prediction() || is_second_try {
+            } else if !item.is_scored() || is_second_try {
                 None
             } else {
                 self.after_right_answer(topic, answer)

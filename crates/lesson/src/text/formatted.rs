@@ -17,21 +17,47 @@ pub struct Formatted {
 #[serde(tag = "kind", rename_all = "kebab-case")]
 #[expect(missing_docs, reason = "the fields say what they are")]
 pub enum Passage {
-    Paragraph { spans: Vec<Span> },
-    Quotation { spans: Vec<Span> },
-    ListItem { marker: String, spans: Vec<Span> },
-    Listing { code: String },
+    Paragraph {
+        spans: Vec<Span>,
+    },
+    Quotation {
+        spans: Vec<Span>,
+    },
+    ListItem {
+        marker: String,
+        spans: Vec<Span>,
+    },
+    Listing {
+        code: String,
+    },
+    /// The first row is the head. `source` is the table as it was typed.
+    Table {
+        rows: Vec<Vec<Vec<Span>>>,
+        source: String,
+    },
 }
 
 impl Passage {
     /// Its words. A listing has none.
     #[must_use]
-    pub fn spans(&self) -> &[Span] {
+    pub fn spans(&self) -> Vec<&Span> {
         match self {
             Self::Paragraph { spans }
             | Self::Quotation { spans }
-            | Self::ListItem { spans, .. } => spans,
-            Self::Listing { .. } => &[],
+            | Self::ListItem { spans, .. } => spans.iter().collect(),
+            Self::Table { rows, .. } => rows.iter().flatten().flatten().collect(),
+            Self::Listing { .. } => Vec::new(),
+        }
+    }
+
+    /// Returns its words, for editing.
+    pub fn spans_mut(&mut self) -> Vec<&mut Span> {
+        match self {
+            Self::Paragraph { spans }
+            | Self::Quotation { spans }
+            | Self::ListItem { spans, .. } => spans.iter_mut().collect(),
+            Self::Table { rows, .. } => rows.iter_mut().flatten().flatten().collect(),
+            Self::Listing { .. } => Vec::new(),
         }
     }
 }
@@ -54,4 +80,7 @@ pub struct Span {
     /// Where they lead. That address runs no script.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
+    /// The address of a picture that is shown in their place. It's on the page's own site.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub picture: Option<String>,
 }

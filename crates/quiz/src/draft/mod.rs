@@ -1,6 +1,7 @@
 //! Finds the parts of each question in a block's Markdown. Nothing is run here.
 
 mod attributes;
+mod expectations;
 mod options;
 mod passages;
 mod proofs;
@@ -10,4 +11,4 @@ mod verdict;
 pub use options::DraftOption;
 pub use passages::{Texts, plain};
 pub use proofs::{DraftFix, DraftProof};
-pub use question::{Draft, DraftClaim, sections};
+pub use question::{Draft, DraftClaim, DraftKind, sections};

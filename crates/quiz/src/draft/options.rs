@@ -1,6 +1,6 @@
 //! Reads the task list of a question.
 
-use super::{attributes, passages, verdict};
+use super::{attributes, expectations, passages, verdict};
 use crate::{
     limits::OPTIONS_MAX,
     markdown::{Item, Node, NodeKind},
@@ -101,6 +101,34 @@ impl DraftOption {
         Ok(Self { line, id, belief: attributes.belief, is_right, spans, more, feedback })
     }
 
+    /// Whether it ends with an expectation, as the options of a prediction do.
+    pub fn has_expectation(&self) -> bool {
+        expectations::take(&mut self.spans.clone()).is_some()
+    }
+
+    /// Takes off the `expect` lines that it ends with.
+    pub fn take_expectations(&mut self) -> Result<String, Mistake> {
+        let expects = expectations::take(&mut self.spans).ok_or_else(|| {
+            Mistake::new(
+                self.line,
+                bilingual!(
+                    zh: "预测题的每个选项都要以一条用反引号括起来的预期结尾，例如`expect A accepted`",
+                    en: "each option of a prediction ends with an expectation between backticks, such as `expect A accepted`",
+                ),
+            )
+        })?;
+        if self.spans.is_empty() && self.more.is_empty() {
+            return Err(Mistake::new(
+                self.line,
+                bilingual!(
+                    zh: "读者看不到预期，所以这个选项是空的：请在它前面用文字说一遍",
+                    en: "readers don't see the expectation, so this option is empty: say it in words first",
+                ),
+            ));
+        }
+        Ok(expects)
+    }
+
     /// Takes off the yes or no that it begins with. Returns whether it agrees with the colleague.
     pub fn take_verdict(&mut self) -> Result<bool, Mistake> {
         verdict::take(&mut self.spans).ok_or_else(|| {
@@ -122,16 +150,11 @@ fn check(options: &[DraftOption]) -> Result<(), Mistake> {
         return Err(Mistake::new(first_line, message));
     }
 
-    let mut ticked = options.iter().filter(|option| option.is_right);
-    let Some(key) = ticked.next() else {
+    if !options.iter().any(|option| option.is_right) {
         let message = bilingual!(zh: "哪个选项是对的？请给它写`[x]`", en: "which option is right? Mark it with `[x]`");
         return Err(Mistake::new(first_line, message));
-    };
-    if let Some(second) = ticked.next() {
-        let message = bilingual!(zh: "这是第二个`[x]`：正确选项只能有一个", en: "this is a second `[x]`: only one option can be right");
-        return Err(Mistake::new(second.line, message));
     }
-    if key.belief.is_some() {
+    if let Some(key) = options.iter().find(|option| option.is_right && option.belief.is_some()) {
         return Err(Mistake::new(
             key.line,
             bilingual!(

@@ -31,6 +31,7 @@ pub fn of(nodes: impl IntoIterator<Item = Node>) -> Result<Vec<Passage>, Mistake
             NodeKind::Quotation { nodes, .. } => {
                 passages.extend(of(nodes)?.into_iter().map(quoted))
             }
+            NodeKind::Table(rows, source) => passages.push(Passage::Table { rows, source }),
             NodeKind::List(items) => {
                 for item in items {
                     passages.extend(of_item(item)?);
@@ -78,7 +79,7 @@ pub fn in_one_paragraph(passages: Vec<Passage>) -> Vec<Span> {
             | Passage::ListItem { spans, .. } => {
                 all.extend(spans);
             }
-            Passage::Listing { code } => {
+            Passage::Listing { code } | Passage::Table { source: code, .. } => {
                 all.push(Span { text: code, is_code: true, ..Span::default() })
             }
         }
@@ -102,6 +103,7 @@ impl Texts {
             !span.is_strong
                 && !span.is_emphasised
                 && span.link.is_none()
+                && span.picture.is_none()
                 && !span.text.contains('`')
         };
         let is_plain = match passages.as_slice() {
@@ -110,7 +112,11 @@ impl Texts {
             _ => false,
         };
 
-        let plain = plain(&passages);
+        let mut plain = plain(&passages);
+        // A format is found by its plain text, and two pictures may have one description.
+        if self.0.iter().any(|other| other.plain == plain && other.passages != passages) {
+            plain = format!("{plain} ({})", self.0.len());
+        }
         if !is_plain {
             self.0.push(Formatted { plain: plain.clone(), passages });
         }

@@ -1,4 +1,4 @@
-//! Reads the proof of a claim, and its fix.
+//! Reads the timelines and programs of a question, and a claim's fix.
 
 use super::passages;
 use crate::{
@@ -17,7 +17,17 @@ pub struct DraftProof {
     pub text: String,
     pub property: Option<String>,
     pub short_pauses: bool,
-    pub is_fix: bool,
+    pub is_program: bool,
+    pub role: Role,
+}
+
+/// What a word after its language says that a block is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    /// There's no such word: a claim's proof, a prediction's story, or an exercise's start.
+    Main,
+    Fix,
+    Solution,
 }
 
 /// A `diff` block, a sentence, and the proof of that sentence.
@@ -37,12 +47,12 @@ pub fn take(nodes: &mut Vec<Node>) -> Result<Vec<DraftProof>, Mistake> {
         match kind {
             NodeKind::Code(fence, text) if fence.is_proof() => {
                 let proof = DraftProof::read(fence, text, line)?;
-                if proofs.iter().any(|earlier| earlier.is_fix == proof.is_fix) {
+                if proofs.iter().any(|earlier| earlier.role == proof.role) {
                     return Err(Mistake::new(
                         line,
                         bilingual!(
-                            zh: "一道题只有一段证明，改法再有一段。改法的那段要写成`timeline fix`或`program fix`",
-                            en: "a question has one proof, and one more for its fix. That one begins with `timeline fix` or `program fix`",
+                            zh: "一道题只有一段证明或时间线。第二段如果是改法，要写成`timeline fix`或`program fix`；如果是动手题的解法，要写成`timeline solution`",
+                            en: "a question has one proof or timeline. A fix's begins with `timeline fix` or `program fix`, and an exercise's solution with `timeline solution`",
                         ),
                     ));
                 }
@@ -79,24 +89,41 @@ pub fn check_none_is_misspelt(below_options: &[Node]) -> Result<(), Mistake> {
 
 impl DraftProof {
     fn read(fence: Fence, text: String, line: usize) -> Result<Self, Mistake> {
-        let mut proof = Self { line, text, property: None, short_pauses: false, is_fix: false };
+        let is_program = fence.language == "program";
+        let mut proof =
+            Self { line, text, property: None, short_pauses: false, is_program, role: Role::Main };
         for Word { name, value } in fence.words {
             match (name.to_lowercase().as_str(), value) {
-                ("fix", None) => proof.is_fix = true,
+                ("fix", None) => proof.role = Role::Fix,
+                ("solution", None) => proof.role = Role::Solution,
                 ("short-pauses", None) => proof.short_pauses = true,
                 ("property", Some(property)) => proof.property = Some(property),
                 _ => {
                     return Err(Mistake::new(
                         line,
                         bilingual!(
-                            zh: "不认识`{name}`：证明的语言后面只能写`fix`、`short-pauses`和`property=名字`",
-                            en: "`{name}` means nothing here: a proof's language can be followed by `fix`, `short-pauses` and `property=NAME`",
+                            zh: "不认识`{name}`：证明的语言后面只能写`fix`、`solution`、`short-pauses`和`property=名字`",
+                            en: "`{name}` means nothing here: a proof's language can be followed by `fix`, `solution`, `short-pauses` and `property=NAME`",
                         ),
                     ));
                 }
             }
         }
         Ok(proof)
+    }
+
+    /// A prediction and an exercise show one run, so they have no use for what only a claim's proof has.
+    pub fn into_timeline(self) -> Result<Self, Mistake> {
+        if !self.is_program && !self.short_pauses && self.property.is_none() {
+            return Ok(self);
+        }
+        Err(Mistake::new(
+            self.line,
+            bilingual!(
+                zh: "预测题和动手题要用`timeline`，不能用`program`，后面也不写`short-pauses`和`property`",
+                en: "a prediction or an exercise needs a `timeline`, not a `program`, and takes neither `short-pauses` nor `property`",
+            ),
+        ))
     }
 }
 

@@ -4,7 +4,7 @@ use super::{
     attributes,
     options::{self, DraftOption},
     passages,
-    proofs::{self, DraftFix, DraftProof},
+    proofs::{self, DraftFix, DraftProof, Role},
     verdict::begins_with_verdict,
 };
 use crate::{
@@ -24,7 +24,15 @@ pub struct Draft {
     pub stem: Vec<Passage>,
     pub options: Vec<DraftOption>,
     pub explanation: Vec<Passage>,
-    pub claim: Option<DraftClaim>,
+    pub kind: DraftKind,
+}
+
+/// What is executed.
+pub enum DraftKind {
+    Plain,
+    Claim(Box<DraftClaim>),
+    Prediction(DraftProof),
+    Exercise { start: DraftProof, solution: DraftProof },
 }
 
 /// What only a colleague's claim has.
@@ -55,43 +63,121 @@ impl Draft {
         let line = nodes.first().map_or(1, |node| node.line);
         let id = take_id(&mut nodes)?;
         let mut proofs = proofs::take(&mut nodes)?;
-        let fix_proof = proofs.extract_if(.., |proof| proof.is_fix).next();
+        let [main, fix, solution] = [Role::Main, Role::Fix, Role::Solution]
+            .map(|role| proofs.extract_if(.., |proof| proof.role == role).next());
 
-        let start = options::start(&nodes).ok_or_else(|| no_options(line))?;
-        let mut rest = VecDeque::from(nodes.split_off(start));
-        let options = options::take(&mut rest)?;
-        let mut above = nodes;
-        let mut below = Vec::from(rest);
-        proofs::check_none_is_misspelt(&below)?;
-
-        let claim = match (proofs.pop(), fix_proof) {
-            (Some(proof), fix_proof) => {
-                let fix = proofs::take_fix(&mut below, fix_proof, &listings(&above))?;
-                Some(DraftClaim::take(&mut above, proof, fix)?)
+        let mut options = Vec::new();
+        let mut below;
+        let kind;
+        if let Some(start) = options::start(&nodes) {
+            let mut rest = VecDeque::from(nodes.split_off(start));
+            options = options::take(&mut rest)?;
+            below = Vec::from(rest);
+            proofs::check_none_is_misspelt(&below)?;
+            if let Some(solution) = solution {
+                return Err(solution_with_options(solution.line));
             }
-            (None, Some(fix_proof)) => {
-                return Err(Mistake::new(
-                    fix_proof.line,
-                    bilingual!(
-                        zh: "有改法，却没有证明原来会出错：请再写一段不带`fix`的`timeline`或`program`",
-                        en: "there's a fix, but nothing proves the claim wrong: add a `timeline` or `program` block without `fix`",
-                    ),
-                ));
-            }
-            (None, None) => {
-                warnings.extend(unproved_claim(&above, &options));
-                None
-            }
-        };
-
-        embolden_title(&mut above);
-        let stem = passages::of(above)?;
-        if stem.is_empty() && claim.is_none() {
-            let message = bilingual!(zh: "这道题没有题干：请写在选项的上面", en: "these options have no question: write it above them");
-            return Err(Mistake::new(line, message));
+            kind = DraftKind::with_options(main, fix, &options, &mut nodes, &mut below)?;
+        } else {
+            let (start, solution) = timelines_of_exercise(main, fix, solution, line)?;
+            let first_line = start.line.min(solution.line);
+            below = nodes.extract_if(.., |node| node.line > first_line).collect();
+            kind = DraftKind::Exercise { start, solution };
         }
-        Ok(Self { line, id, stem, options, explanation: passages::of(below)?, claim })
+        if matches!(kind, DraftKind::Plain) {
+            warnings.extend(unproved_claim(&nodes, &options));
+            warnings.extend(unproved_prediction(&options));
+        }
+
+        embolden_title(&mut nodes);
+        let stem = passages::of(nodes)?;
+        match kind {
+            DraftKind::Plain | DraftKind::Prediction(_) if stem.is_empty() => {
+                let message = bilingual!(zh: "这道题没有题干：请写在选项的上面", en: "these options have no question: write it above them");
+                Err(Mistake::new(line, message))
+            }
+            DraftKind::Exercise { start, .. } if stem.is_empty() => {
+                let message = bilingual!(zh: "这道题没有说要做什么：请写在时间线的上面", en: "this exercise has no task: write it above the timeline");
+                Err(Mistake::new(start.line, message))
+            }
+            kind => Ok(Self { line, id, stem, options, explanation: passages::of(below)?, kind }),
+        }
     }
+}
+
+impl DraftKind {
+    /// A claim takes its parts out of the nodes `above` and `below` the options.
+    fn with_options(
+        main: Option<DraftProof>,
+        fix: Option<DraftProof>,
+        options: &[DraftOption],
+        above: &mut Vec<Node>,
+        below: &mut Vec<Node>,
+    ) -> Result<Self, Mistake> {
+        let is_prediction = options.iter().any(DraftOption::has_expectation);
+        match (main, fix) {
+            (None, None) => Ok(Self::Plain),
+            (None, Some(fix)) => Err(Mistake::new(
+                fix.line,
+                bilingual!(
+                    zh: "有改法，却没有证明原来会出错：请再写一段不带`fix`的`timeline`或`program`",
+                    en: "there's a fix, but nothing proves the claim wrong: add a `timeline` or `program` block without `fix`",
+                ),
+            )),
+            (Some(_), Some(fix)) if is_prediction => Err(fix_without_claim(fix.line)),
+            (Some(story), None) if is_prediction => Ok(Self::Prediction(story.into_timeline()?)),
+            (Some(proof), fix) => {
+                let fix = proofs::take_fix(below, fix, &listings(above))?;
+                let claim = DraftClaim::take(above, proof, fix)?;
+                check_one_key(options)?;
+                Ok(Self::Claim(Box::new(claim)))
+            }
+        }
+    }
+}
+
+/// The start and the solution of a question without options, which begins in this line.
+fn timelines_of_exercise(
+    start: Option<DraftProof>,
+    fix: Option<DraftProof>,
+    solution: Option<DraftProof>,
+    line: usize,
+) -> Result<(DraftProof, DraftProof), Mistake> {
+    match (start, fix, solution) {
+        (Some(start), None, Some(solution)) => {
+            Ok((start.into_timeline()?, solution.into_timeline()?))
+        }
+        (_, Some(fix), Some(_)) => Err(fix_without_claim(fix.line)),
+        (None, None, Some(solution)) => Err(Mistake::new(
+            solution.line,
+            bilingual!(
+                zh: "有解法，却没有起点：请在上面再写一段`timeline`，用`expect`行写出目标",
+                en: "there's a solution, but nothing to start from: add a `timeline` block above it, with the goals as `expect` lines",
+            ),
+        )),
+        (Some(_), _, None) => Err(Mistake::new(
+            line,
+            bilingual!(
+                zh: "这道题没有选项，也没有解法：选择题请写`- [ ] 错误选项`和`- [x] 正确选项`，动手题请再写一段`timeline solution`",
+                en: "this question has no options, and no solution: add `- [ ] a wrong one` and `- [x] the right one` or, for an exercise, a `timeline solution` block",
+            ),
+        )),
+        (None, _, None) => Err(no_options(line)),
+    }
+}
+
+/// A proof says yes or no, and can't tell which of two reasons is right.
+fn check_one_key(options: &[DraftOption]) -> Result<(), Mistake> {
+    let Some(second) = options.iter().filter(|option| option.is_right).nth(1) else {
+        return Ok(());
+    };
+    Err(Mistake::new(
+        second.line,
+        bilingual!(
+            zh: "这是第二个`[x]`：判断同事说法的题只能有一个正确选项",
+            en: "this is a second `[x]`: only one option of a claim can be right",
+        ),
+    ))
 }
 
 impl DraftClaim {
@@ -178,6 +264,34 @@ fn unproved_claim(above: &[Node], options: &[DraftOption]) -> Option<Mistake> {
     )))
 }
 
+/// A warning for a plain question that looks like a prediction.
+fn unproved_prediction(options: &[DraftOption]) -> Option<Mistake> {
+    let option =
+        options.iter().find(|option| option.spans.len() > 1 && option.has_expectation())?;
+    Some(Mistake::new(
+        option.line,
+        bilingual!(
+            zh: "这道题没有`timeline`，所以这条预期没有执行，读者还会看到它：请加上时间线",
+            en: "this question has no `timeline` block, so this expectation isn't checked, and readers see it: add the timeline",
+        ),
+    ))
+}
+
+fn solution_with_options(line: usize) -> Mistake {
+    Mistake::new(
+        line,
+        bilingual!(
+            zh: "动手题没有选项：请删掉选项或这段解法。如果这是下一道题，请用标题（## …）开头",
+            en: "an exercise has no options: take out those, or this solution. If it belongs to the next question, begin that with a heading (## …)",
+        ),
+    )
+}
+
+fn fix_without_claim(line: usize) -> Mistake {
+    let message = bilingual!(zh: "只有判断同事说法的题才有改法：请删掉这一段", en: "only a claim can have a fix: take out this block");
+    Mistake::new(line, message)
+}
+
 fn no_options(line: usize) -> Mistake {
     Mistake::new(
         line,
@@ -192,8 +306,8 @@ fn no_claim(line: usize) -> Mistake {
     Mistake::new(
         line,
         bilingual!(
-            zh: "这段证明要核对哪个说法？请把同事的话写成引用（`> …`），紧挨在选项上面。如果只是给读者看的代码，语言请写`text`",
-            en: "which claim does this prove? Put the colleague's words into a quotation (`> …`) right above the options. If this code is only for readers, its language is `text`",
+            zh: "这段证明要核对哪个说法？请把同事的话写成引用（`> …`），紧挨在选项上面。如果这是预测题，每个选项都要以预期结尾，例如`expect A accepted`。如果只是给读者看的代码，语言请写`text`",
+            en: "which claim does this prove? Put the colleague's words into a quotation (`> …`) right above the options. For a prediction, end each option with an expectation, such as `expect A accepted`. If this code is only for readers, its language is `text`",
         ),
     )
 }

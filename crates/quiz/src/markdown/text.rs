@@ -1,4 +1,5 @@
-//! Turns the words of a paragraph into spans. HTML stays text, and no link runs a script.
+//! Turns the words of a paragraph into spans. HTML stays text, no link runs a script, and no picture comes from
+//! another site.
 
 use fencelab_lesson::{Span, Words, bilingual};
 use pulldown_cmark::{Event, LinkType, Tag, TagEnd};
@@ -11,7 +12,16 @@ pub struct SpanWriter {
     emphasis_depth: usize,
     /// The open links. One whose address is refused is `None`.
     links: Vec<Option<String>>,
+    /// The address of the open picture, and how many spans came before it.
+    picture: Option<(String, usize)>,
     has_line_break: bool,
+}
+
+pub fn formula_warning() -> Words {
+    bilingual!(
+        zh: "测验不排版公式，读者会看到公式的源码：请改用文字、`代码`或图片",
+        en: "a quiz doesn't typeset formulas, so readers see this one's source: use words, `code` or a picture",
+    )
 }
 
 impl SpanWriter {
@@ -30,16 +40,38 @@ impl SpanWriter {
                 return self.open_link(&format!("mailto:{dest_url}"));
             }
             Event::Start(Tag::Link { dest_url, .. }) => return self.open_link(&dest_url),
+            Event::Start(Tag::Image { dest_url, .. }) if is_on_own_site(&dest_url) => {
+                // Keeps the space of a line's end out of the description.
+                self.write("", false);
+                self.picture = Some((dest_url.to_string(), self.spans.len()));
+            }
             Event::Start(Tag::Image { dest_url, .. }) => {
                 return self.open_link(&dest_url).or(Some(bilingual!(
-                    zh: "测验不加载图片，这里只显示一个链接：请把图片放在测验的上面",
-                    en: "a quiz loads no picture, so this is only a link: put the picture above the quiz",
+                    zh: "测验不从别的网站加载图片，这里只显示一个链接：请把图片放到你的网站上，再写它的路径",
+                    en: "a quiz loads no picture from another site, so this is only a link: put the picture on your site, and write its path",
                 )));
             }
+            Event::End(TagEnd::Image) if self.picture.is_some() => self.close_picture(),
+            Event::InlineMath(formula) => return Some(self.write_formula(&formula, "$")),
+            Event::DisplayMath(formula) => return Some(self.write_formula(&formula, "$$")),
             Event::End(TagEnd::Link | TagEnd::Image) => _ = self.links.pop(),
             _ => {}
         }
         None
+    }
+
+    fn write_formula(&mut self, formula: &str, sign: &str) -> Words {
+        self.write(&format!("{sign}{}{sign}", formula.replace('\n', " ")), false);
+        formula_warning()
+    }
+
+    /// Makes one span of the picture's description. Without one, its address has to do.
+    fn close_picture(&mut self) {
+        let Some((address, start)) = self.picture.take() else { return };
+        let description = joined(&self.spans.split_off(start));
+        let text = if description.trim().is_empty() { address.clone() } else { description };
+        let link = self.links.last().cloned().flatten();
+        self.spans.push(Span { text, link, picture: Some(address), ..Span::default() });
     }
 
     fn open_link(&mut self, address: &str) -> Option<Words> {
@@ -67,6 +99,7 @@ impl SpanWriter {
             is_strong: self.strong_depth > 0,
             is_emphasised: self.emphasis_depth > 0,
             link: self.links.last().cloned().flatten(),
+            picture: self.picture.as_ref().map(|(address, _)| address.clone()),
         };
         match self.spans.last_mut() {
             Some(last) if has_style(last, &style) => last.text += text,
@@ -84,6 +117,7 @@ fn has_style(span: &Span, style: &Span) -> bool {
         && span.is_strong == style.is_strong
         && span.is_emphasised == style.is_emphasised
         && span.link == style.link
+        && span.picture == style.picture
 }
 
 /// Browsers skip spaces and control characters in a scheme, so anything before a first colon counts as one.
@@ -93,9 +127,16 @@ fn is_harmless(address: &str) -> bool {
     ["https", "http", "mailto"].contains(&scheme.to_lowercase().as_str())
 }
 
+/// Whether an address is only a path. Browsers skip spaces and control characters, and read a backslash as a slash.
+fn is_on_own_site(address: &str) -> bool {
+    let read = address.replace(|sign: char| sign <= ' ', "").replace('\\', "/");
+    let start = read.split(['/', '?', '#']).next().unwrap_or_default();
+    !read.is_empty() && !read.starts_with("//") && !start.contains(':')
+}
+
 /// Markdown ends bold after a sign only if a space follows, and Chinese has none: `**对。**有锁`.
 fn with_missed_bold(span: Span) -> Vec<Span> {
-    if span.is_code {
+    if span.is_code || span.picture.is_some() {
         return vec![span];
     }
     let is_sign = |sign: char| !sign.is_alphanumeric();
@@ -107,6 +148,7 @@ fn with_missed_bold(span: Span) -> Vec<Span> {
         text: text.to_owned(),
         is_strong,
         link: span.link.clone(),
+        picture: None,
         ..span
     };
     let mut spans = Vec::new();

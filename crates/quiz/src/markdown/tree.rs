@@ -2,11 +2,11 @@
 
 use super::{
     fence::{Fence, is_closed},
-    text::{SpanWriter, without_comments},
+    text::{SpanWriter, formula_warning, without_comments},
 };
 use crate::{limits::DEPTH_MAX, mistake::Mistake};
 use fencelab::text::LineIndex;
-use fencelab_lesson::{Span, bilingual};
+use fencelab_lesson::{Span, Words, bilingual};
 use pulldown_cmark::{CodeBlockKind, Event, OffsetIter, Options, Parser, Tag, TagEnd};
 use std::{iter::Peekable, ops::Range};
 
@@ -27,6 +27,8 @@ pub enum NodeKind {
         is_attached: bool,
     },
     List(Vec<Item>),
+    /// The cells of each row, and the table as it was typed.
+    Table(Vec<Vec<Vec<Span>>>, String),
 }
 
 /// An item of a list.
@@ -41,7 +43,8 @@ pub struct Item {
 
 /// `warnings` gets what is shown otherwise than its author may expect.
 pub fn parse(text: &str, warnings: &mut Vec<Mistake>) -> Result<Vec<Node>, Mistake> {
-    let parser = Parser::new_ext(text, Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES);
+    let options = Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES | Options::ENABLE_MATH;
+    let parser = Parser::new_ext(text, options);
     let lines = LineIndex::new(text);
     let events = parser.into_offset_iter().peekable();
     Reader { text, lines, events, warnings, last_box: None, option_start: None }.nodes(0)
@@ -110,14 +113,15 @@ impl Reader<'_> {
             },
             Tag::List(first) => NodeKind::List(self.items(first, depth)?),
             Tag::CodeBlock(CodeBlockKind::Fenced(info)) => {
-                self.check_closed(range)?;
-                NodeKind::Code(Fence::read(&info), self.raw_text(TagEnd::CodeBlock))
+                self.check_closed(range.clone())?;
+                let fence = Fence::read(&info);
+                if fence.language == "math" {
+                    self.warn(range.start, formula_warning());
+                }
+                NodeKind::Code(fence, self.raw_text(TagEnd::CodeBlock))
             }
             Tag::CodeBlock(_) => NodeKind::Code(Fence::read(""), self.raw_text(TagEnd::CodeBlock)),
-            Tag::Table(_) => {
-                self.raw_text(TagEnd::Table);
-                NodeKind::Code(Fence::read(""), self.text[range].to_owned())
-            }
+            Tag::Table(_) => NodeKind::Table(self.rows()?, self.text[range].trim_end().to_owned()),
             Tag::HtmlBlock => {
                 let html = self.raw_text(TagEnd::HtmlBlock);
                 self.html(&html, self.lines.line_at(range.start))?
@@ -138,6 +142,37 @@ impl Reader<'_> {
             number = number.map(|number| number + 1);
         }
         Ok(items)
+    }
+
+    fn rows(&mut self) -> Result<Vec<Vec<Vec<Span>>>, Mistake> {
+        let mut rows = Vec::new();
+        while let Some((Event::Start(Tag::TableHead | Tag::TableRow), _)) = self.events.next() {
+            let mut cells = Vec::new();
+            while let Some((Event::Start(Tag::TableCell), _)) = self.events.next() {
+                cells.push(self.spans_and_end()?);
+            }
+            rows.push(cells);
+        }
+        Ok(rows)
+    }
+
+    /// A line gets each warning once.
+    fn warn(&mut self, offset: usize, message: Words) {
+        let warning = Mistake::new(self.lines.line_at(offset), message);
+        if !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+        }
+    }
+
+    /// Whether a text begins with LaTeX's `\(` or `\[`, which Markdown takes for an escaped bracket. Escaped square
+    /// brackets are common, so those need more of LaTeX between them.
+    fn begins_formula(&self, start: usize) -> bool {
+        let (before, text) = self.text.split_at(start);
+        let inside = |open, close| Some(text.strip_prefix(open)?.split_once(close)?.0);
+        before.ends_with('\\')
+            && (inside('(', "\\)").is_some()
+                || inside('[', "\\]")
+                    .is_some_and(|inside| inside.contains(['\\', '^', '=', '<', '>'])))
     }
 
     /// An unclosed listing is nearly always the end of the whole block, since both had three backticks.
@@ -189,11 +224,14 @@ impl Reader<'_> {
             if matches!(event, Event::SoftBreak | Event::HardBreak) {
                 self.check_next_line(range.end)?;
             }
+            if matches!(event, Event::Text(_)) && self.begins_formula(range.start) {
+                self.warn(range.start, formula_warning());
+            }
             if let Event::TaskListMarker(is_ticked) = event {
                 self.last_box = Some(is_ticked);
                 self.option_start = Some(range.start);
             } else if let Some(warning) = writer.add(event) {
-                self.warnings.push(Mistake::new(self.lines.line_at(range.start), warning));
+                self.warn(range.start, warning);
             }
         }
         Ok(writer.finish())

@@ -4,6 +4,7 @@ mod claim;
 mod picture;
 mod promise;
 mod prover;
+pub(crate) mod run;
 mod trial;
 mod verdict;
 

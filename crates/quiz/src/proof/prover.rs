@@ -235,7 +235,7 @@ impl<'a> Prover<'a> {
     }
 
     /// Checks that a timeline or a program has no warnings, is small enough, and meets its own expectations.
-    fn check_text(&mut self, proof: &Proof) -> Result<(), Flaw> {
+    pub(super) fn check_text(&mut self, proof: &Proof) -> Result<(), Flaw> {
         if proof.is_sql {
             return Ok(());
         }
@@ -244,11 +244,8 @@ impl<'a> Prover<'a> {
             || bilingual!(zh: "{PROOF_LINES_MAX}行", en: "{PROOF_LINES_MAX} lines"),
         )?;
         let document = Document::parse(&proof.text);
-        // Lines may well be grouped by client, since the search tries every order.
-        let mut warnings =
-            document.diagnostics.iter().filter(|found| found.code() != Code::OutOfOrder);
-        if let Some(found) = document.errors().next().or(warnings.next()) {
-            return Err(flaw_of_diagnostic(found));
+        if let Some(flaw) = first_diagnostic(&document) {
+            return Err(flaw);
         }
 
         let timeline = &document.timeline().timeline;
@@ -325,6 +322,13 @@ impl<'a> Prover<'a> {
         };
         Err(Flaw::unreadable(Spot::Whole, message))
     }
+}
+
+/// The first error of a text, or else its first warning.
+pub(super) fn first_diagnostic(document: &Document) -> Option<Flaw> {
+    // Lines may well be grouped by client, since the search tries every order.
+    let mut warnings = document.diagnostics.iter().filter(|found| found.code() != Code::OutOfOrder);
+    document.errors().next().or(warnings.next()).map(flaw_of_diagnostic)
 }
 
 /// What the proof has shown, if that's what the key says.

@@ -1,7 +1,7 @@
 //! What a block's Markdown means, however it's typed.
 
-use super::{assert_mistake, changed, claim, claim_with, question, readme, told};
-use crate::{course_beliefs, page::code_blocks, read};
+use super::{assert_mistake, changed, claim, claim_with, question, read, readme, told};
+use crate::{course_beliefs, page::code_blocks};
 use fencelab::wording::Lang;
 use fencelab_lesson::{Passage, question::Answer};
 use proptest::{prelude::*, test_runner::RngSeed};

@@ -1,10 +1,16 @@
 //! Tests of blocks, most of which change the example of the npm package's readme.
 
 mod format;
+mod kinds;
 mod proofs;
 
-use crate::{Mistake, page::code_blocks, read};
+use crate::{Mistake, QuizBlock, page::code_blocks};
+use fencelab::wording::Lang;
 use fencelab_lesson::question::{Claim, Kind, Question};
+
+fn read(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
+    crate::read(text, Lang::En)
+}
 
 /// The readme's quiz, and the lines that add its fix.
 fn readme() -> [String; 2] {

@@ -1,7 +1,7 @@
 //! Where a block names a refusal, its pictures, and its limits. The rules have their table in tests/cases/proofs.toml.
 
-use super::{assert_mistake, changed, claim, claim_with, readme, told};
-use crate::{page::code_blocks, read};
+use super::{assert_mistake, changed, claim, claim_with, read, readme, told};
+use crate::page::code_blocks;
 use fencelab_lesson::holds;
 
 const SAYS_YES: [(&str, &str); 2] = [("Yes. A has", "No. A has"), ("No. However", "Yes. However")];

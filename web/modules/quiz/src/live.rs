@@ -3,7 +3,7 @@
 use fencelab::wording::Lang;
 use fencelab_diagram::{controls::Setup, layout::FigureAxis};
 use fencelab_lesson::{
-    question::{Answer, Question},
+    question::{Answer, Kind, Question},
     review::BeliefView,
 };
 use fencelab_playground::{
@@ -28,8 +28,10 @@ pub struct BlockQuizProps {
 #[derive(Clone, PartialEq, Deserialize)]
 struct EarlierAnswer {
     question: String,
-    /// `None` for "I don't know".
-    option: Option<String>,
+    /// The ids of those that were picked. "I don't know" has none.
+    options: Vec<String>,
+    /// For an exercise, the text that solved it.
+    text: Option<String>,
 }
 
 #[component]
@@ -45,7 +47,6 @@ pub fn BlockQuiz(BlockQuizProps { is_chinese, questions, answers }: &BlockQuizPr
             questions: questions.clone(),
             // It doesn't know which level of heading would fit the page.
             heading: "p",
-            axis: FigureAxis::default(),
             shows_text: false,
             is_still: false,
             host: Box::new(AnyPage { lang, root: root.clone(), beliefs, answers: answers.clone() }),
@@ -63,18 +64,21 @@ struct AnyPage {
     answers: Vec<EarlierAnswer>,
 }
 
+/// The picture of an answer has no buttons for rules.
+fn figure_setup() -> Setup {
+    Setup { is_standalone: true, accepts: Some(Vec::new()), ..Setup::default() }
+}
+
 impl Host for AnyPage {
     fn timeline(&self, timeline: Timeline<'_>) -> Html {
-        // A card has no buttons for rules.
-        let setup = Setup { is_standalone: true, accepts: Some(Vec::new()), ..Setup::default() };
-        let props = FigureProps::new(
-            "",
-            timeline.name,
-            timeline.text,
-            timeline.applied_to(setup),
-            self.lang,
-        );
+        let setup = timeline.applied_to(figure_setup());
+        let figure = FigureProps::new("", timeline.name, timeline.text, setup, self.lang);
+        let props = FigureProps { deciding: timeline.deciding, ..figure };
         html! { <div key={timeline.name}><FigureIsland ..props /></div> }
+    }
+
+    fn axis(&self, text: &str, _names: &[(String, String)]) -> FigureAxis {
+        FigureAxis::of_text(text, figure_setup())
     }
 
     fn belief(&self, id: &str) -> Option<&BeliefView> {
@@ -83,7 +87,17 @@ impl Host for AnyPage {
 
     fn stored_answer(&self, question: &Question<String>) -> Option<Answer> {
         let earlier = self.answers.iter().find(|answer| answer.question == question.id)?;
-        Some(earlier.option.clone().map_or(Answer::Nothing, Answer::Chosen))
+        Some(match (&question.kind, earlier.options.first()) {
+            // The start stands for an exercise that was given up.
+            (Kind::Change(change), _) => {
+                Answer::Changed(earlier.text.as_ref().unwrap_or(&change.timeline).clone())
+            }
+            (_, None) => Answer::Nothing,
+            _ if question.has_several_answers() => {
+                Answer::Ticked(earlier.options.iter().cloned().collect())
+            }
+            (_, Some(option)) => Answer::Chosen(option.clone()),
+        })
     }
 
     fn report(&self, question: &Question<String>, graded: &Graded) -> bool {

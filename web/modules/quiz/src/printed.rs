@@ -5,16 +5,17 @@ use fencelab_lesson::{
     Passage, Span, code_spans,
     question::{Choice, Kind, Question},
 };
-use fencelab_playground::quiz::{title, verdict};
+use fencelab_playground::quiz::{title, untold, verdict, words};
 use serde::Serialize;
 
 #[derive(Serialize)]
 pub struct PrintedQuestion {
     title: String,
-    /// With a claim's listing.
+    /// With a claim's listing, or the timeline and what else decides the answer.
     stem: Vec<Passage>,
     /// The colleague's words, if it's a claim.
     says: Vec<Passage>,
+    has_boxes: bool,
     options: Vec<PrintedOption>,
 }
 
@@ -40,16 +41,39 @@ impl PrintedQuestion {
         };
 
         let mut stem = passages(question, &question.stem);
-        if let Some(claim) = claim.filter(|claim| !claim.code.is_empty()) {
-            stem.push(Passage::Listing { code: claim.code.clone() });
-        }
+        stem.extend(facts(question, lang));
         Self {
             title: title(questions, place, lang),
             stem,
             says: claim.map(|claim| passages(question, &claim.says)).unwrap_or_default(),
+            has_boxes: question.has_several_answers(),
             options: question.choices().into_iter().map(option).collect(),
         }
     }
+}
+
+/// What the live question shows between its text and its options.
+fn facts(question: &Question<String>, lang: Lang) -> Vec<Passage> {
+    let mut facts = Vec::new();
+    match &question.kind {
+        Kind::Claim(claim) if !claim.code.is_empty() => {
+            facts.push(Passage::Listing { code: claim.code.clone() });
+        }
+        Kind::Choose(choose) => facts.extend(passages(question, &choose.facts)),
+        Kind::Change(change) => {
+            let goals = change.grade(&change.timeline, lang).goals.into_iter();
+            facts.extend(goals.map(|goal| Passage::ListItem {
+                marker: words(lang).goal.to_owned(),
+                spans: vec![Span { text: goal.text, ..Span::default() }],
+            }));
+        }
+        Kind::Claim(_) | Kind::Order(_) => {}
+    }
+    facts.extend(question.timeline().map(|text| Passage::Listing { code: untold(text) }));
+    if question.has_several_answers() {
+        facts.extend(passages(question, words(lang).tick_all));
+    }
+    facts
 }
 
 fn passages(question: &Question<String>, plain: &str) -> Vec<Passage> {

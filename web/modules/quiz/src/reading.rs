@@ -2,15 +2,18 @@
 
 use crate::printed::PrintedQuestion;
 use fencelab::wording::Lang;
-use fencelab_lesson::question::Question;
+use fencelab_lesson::{Passage, question::Question};
 use fencelab_quiz::Mistake;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// A block with mistakes has no questions.
 #[derive(Default, Serialize)]
 pub struct Reading {
     questions: Vec<Question<String>>,
     printed: Vec<PrintedQuestion>,
+    /// The addresses of all pictures.
+    pictures: BTreeSet<String>,
     mistakes: Vec<Remark>,
     warnings: Vec<Remark>,
 }
@@ -23,7 +26,7 @@ struct Remark {
 
 impl Reading {
     pub fn of(text: &str, lang: Lang) -> Self {
-        let block = match fencelab_quiz::read(text) {
+        let block = match fencelab_quiz::read(text, lang) {
             Ok(block) => block,
             Err(mistakes) => return Self { mistakes: remarks(&mistakes, lang), ..Self::default() },
         };
@@ -31,7 +34,11 @@ impl Reading {
         let printed = (0..questions.len())
             .map(|place| PrintedQuestion::of(&questions, place, lang))
             .collect();
-        Self { questions, printed, mistakes: Vec::new(), warnings: remarks(&block.warnings, lang) }
+        let texts = questions.iter().flat_map(|question| &question.formatted);
+        let spans = texts.flat_map(|text| &text.passages).flat_map(Passage::spans);
+        let pictures = spans.filter_map(|span| span.picture.clone()).collect();
+        let warnings = remarks(&block.warnings, lang);
+        Self { questions, printed, pictures, mistakes: Vec::new(), warnings }
     }
 }
 

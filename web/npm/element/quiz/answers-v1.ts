@@ -22,6 +22,8 @@ export function isAnswerV1(value: unknown): value is AnswerV1 {
 
 export function upgraded(answers: AnswerV1[], questions: Question[]): Answer[] {
   return questions.flatMap((question) => {
+    // That version had no exercises, and only one right option.
+    if (optionsOf(question).filter(({ isMarked }) => isMarked).length !== 1) return [];
     const answer = answers.find((candidate) => candidate.question === question.id);
     return answer ? [newAnswer(question, triesOf(answer, question))] : [];
   });

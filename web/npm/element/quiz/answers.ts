@@ -4,8 +4,12 @@
 import { checksum } from "../../../loader/frame/checksum";
 import { optionsOf, type Question, type QuestionOption } from "../../../loader/islands/question";
 
-// The mark of the option that was checked. `null` is "I don't know".
+// The marks of the options that were checked, with spaces between them. `null` is "I don't know", or giving up. An
+// exercise has the text that solved it, or `MISSED`.
 export type Try = string | null;
+
+// A wrong button in an exercise. No timeline that solves one is empty.
+export const MISSED = "";
 
 export interface Answer {
   // The question's id, which only decides between questions that read the same.
@@ -21,8 +25,12 @@ export interface Answer {
 // Pages have stored these marks, so what goes into them never changes.
 const markOf = (...texts: string[]): string => checksum(JSON.stringify(texts));
 
-const questionMark = ({ stem, kind }: Question): string =>
-  "claim" in kind ? markOf(stem, kind.claim.code, kind.claim.says) : markOf(stem, "", "");
+function questionMark({ stem, kind }: Question): string {
+  if ("claim" in kind) return markOf(stem, kind.claim.code, kind.claim.says);
+  if ("change" in kind) return markOf(stem, kind.change.timeline, kind.change.goal);
+  const timeline = "choose" in kind ? kind.choose.timeline : undefined;
+  return markOf(stem, timeline ?? "", "");
+}
 
 // A claim's option has its yes or no apart from its text.
 export const optionMark = ({ agrees, text }: QuestionOption): string => markOf(String(agrees ?? ""), text);
@@ -31,8 +39,10 @@ export function newAnswer(question: Question, tries: Try[]): Answer {
   return { id: question.id, words: questionMark(question), options: optionsOf(question).map(optionMark), tries };
 }
 
-export function optionOf(question: Question, given: Try | undefined): QuestionOption | undefined {
-  return optionsOf(question).find((choice) => optionMark(choice) === given);
+// The options of a try. There are none if one of them is gone.
+export function pickedIn(question: Question, given: Try | undefined): QuestionOption[] {
+  const picked = (given?.split(" ") ?? []).map((mark) => optionsOf(question).find((own) => optionMark(own) === mark));
+  return picked.every((option) => option !== undefined) ? picked : [];
 }
 
 // Several questions may have the same text, such as "Which is true?". An answer then belongs to the one that has

@@ -1,9 +1,10 @@
 // A reader's answers to a <fencelab-quiz>: their score, and the `state` that a page can keep. A state says what was
-// chosen, and never whether that was right, because the quiz may have changed since.
+// chosen, and never whether that was right, because the quiz may have changed since. An exercise with another start or
+// goal is another question, so one that was solved stays solved.
 
-import type { FencelabScore } from "fencelab/quiz";
+import type { FencelabAnswer, FencelabScore } from "fencelab/quiz";
 import { optionsOf, type Question } from "../../../loader/islands/question";
-import { type Answer, answersTo, newAnswer, optionMark, optionOf, type Try } from "./answers";
+import { type Answer, answersTo, MISSED, newAnswer, optionMark, pickedIn, type Try } from "./answers";
 import { type AnswerV1, isAnswerV1, upgraded } from "./answers-v1";
 
 type State = { version: 2; seed: string; answers: Answer[] } | { version: 1; seed: string; answers: AnswerV1[] };
@@ -11,9 +12,13 @@ type State = { version: 2; seed: string; answers: Answer[] } | { version: 1; see
 // What the module shows as a question's answer.
 export interface ShownAnswer {
   question: string;
-  // `null` is "I don't know".
-  option: string | null;
+  // "I don't know" has none.
+  options: string[];
+  // What solved an exercise.
+  text?: string;
 }
+
+type Checked = Pick<FencelabAnswer, "question" | "correct" | "option" | "options" | "text">;
 
 export class QuizAttempt {
   // Answers to questions that the quiz doesn't have stay in it, but don't count.
@@ -40,14 +45,13 @@ export class QuizAttempt {
     return state !== undefined;
   }
 
-  record(questions: Question[], id: string, option: string | undefined): void {
-    const question = questions.find((candidate) => candidate.id === id);
+  record(questions: Question[], checked: Checked): void {
+    const question = questions.find((candidate) => candidate.id === checked.question);
     if (!question) return;
 
     const all = this.#answers(questions);
     const earlier = answersTo(questions, all).get(question);
-    const choice = optionsOf(question).find((candidate) => candidate.id === option);
-    const tries = [...triesAt(question, earlier), choice ? optionMark(choice) : null];
+    const tries = [...triesAt(question, earlier), tryOf(question, checked)];
     // Of the tries between the first and the last, it only matters which options they had.
     const needed = tries.filter((given, place) => tries.indexOf(given) === place || place === tries.length - 1);
     const answers = [...all.filter((answer) => answer !== earlier), newAnswer(question, needed)];
@@ -67,10 +71,15 @@ export class QuizAttempt {
 
   // Each question shows the try that its score comes from. A state of version 1 names only its last try.
   shown(questions: Question[], firstCounts: boolean): ShownAnswer[] {
-    return this.#answered(questions).map(({ question, tries }) => {
+    return this.#answered(questions).flatMap(({ question, tries }): ShownAnswer[] => {
+      if (isExercise(question)) return shownInExercise(question, tries);
       const given = this.#state.version === 1 ? tries.at(-1) : counted(question, tries, firstCounts);
-      return { question: question.id, option: optionOf(question, given)?.id ?? null };
+      return [{ question: question.id, options: pickedIn(question, given).map(({ id }) => id) }];
     });
+  }
+
+  hasAnswered(questions: Question[], question: Question | undefined): boolean {
+    return this.#answered(questions).some((answered) => answered.question === question);
   }
 
   #answered(questions: Question[]): { question: Question; tries: Try[] }[] {
@@ -85,13 +94,37 @@ export class QuizAttempt {
   }
 }
 
-const isRightTry = (question: Question, given: Try | undefined): boolean =>
-  optionOf(question, given)?.isMarked === true;
+const isExercise = ({ kind }: Question): boolean => "change" in kind;
 
-// If the option that the reader chose last is gone, the question is as it was before that try.
+function tryOf(question: Question, { correct, option, options = [], text = "" }: Checked): Try {
+  if ("change" in question.kind) {
+    if (correct) return text;
+    // A reader who gives up hands in the start.
+    return text === question.kind.change.timeline ? null : MISSED;
+  }
+  const picked = optionsOf(question).filter(({ id }) => id === option || options.includes(id));
+  return picked.length === 0 ? null : picked.map(optionMark).sort().join(" ");
+}
+
+// After nothing but misses, an exercise is still open.
+function shownInExercise({ id }: Question, tries: Try[]): ShownAnswer[] {
+  const ending = tries.find((given) => given !== MISSED);
+  if (ending === undefined) return [];
+  return [ending === null ? { question: id, options: [] } : { question: id, options: [], text: ending }];
+}
+
+function isRightTry(question: Question, given: Try | undefined): boolean {
+  if (isExercise(question)) return typeof given === "string" && given !== MISSED;
+  const picked = pickedIn(question, given);
+  const right = optionsOf(question).filter(({ isMarked }) => isMarked);
+  return picked.length === right.length && picked.every(({ isMarked }) => isMarked);
+}
+
+// If an option that the reader chose last is gone, the question is as it was before that try.
 function triesAt(question: Question, answer: Answer | undefined): Try[] {
   const tries = [...(answer?.tries ?? [])];
-  while (tries.length > 0 && tries.at(-1) !== null && !optionOf(question, tries.at(-1))) tries.pop();
+  const fits = (given: Try): boolean => given === null || isExercise(question) || pickedIn(question, given).length > 0;
+  while (tries.length > 0 && !fits(tries.at(-1) ?? null)) tries.pop();
   return tries;
 }
 

@@ -21,6 +21,7 @@ import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "../shadow";
 import { ShadowStyle } from "../style";
 import { QuizAttempt } from "./attempt";
 import { OtherTabs, type Step } from "./other-tabs";
+import { withPagesPictures } from "./pictures";
 import { asMistake, type Reading } from "./reading";
 import { wordsIn } from "./words";
 
@@ -39,6 +40,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   readonly #page = make("div", "fl-page");
   // Shows the questions that a Markdown plugin has put into the element, until the quiz works.
   readonly #printed = make("slot");
+  readonly #total = make("p", "fl-total");
   readonly #attempt = new QuizAttempt();
   readonly #pasted = new PastedBlock(this);
   #island: Island | undefined;
@@ -59,6 +61,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     super();
     if (!CAN_DRAW) return;
     fillRoot(this.#root, this.#page, this.#applyTheme);
+    this.#total.setAttribute("role", "status");
     this.#page.addEventListener("fencelab-answer", this.#reportAnswer);
     // Before the quiz hears of the click, and replaces the button.
     this.#page.addEventListener("click", ({ target }) => isElement(target) && followClick(target), { capture: true });
@@ -116,10 +119,15 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     if (name === "theme" || name === "attempts") warnOfAttribute(this, name, this.#isChinese);
 
     if (name === "theme") this.#applyTheme();
-    else if (name === "attempts") this.#page.dataset["attempts"] = this.#firstCounts ? "first" : "best";
+    else if (name === "attempts") this.#applyAttempts();
     else if (name === "text") this.text = value;
     else if (name === "id") this.#joinOtherTabs();
     else this.#updateSoon();
+  }
+
+  #applyAttempts(): void {
+    this.#page.dataset["attempts"] = this.#firstCounts ? "first" : "best";
+    this.#showTotal();
   }
 
   // Tabs know a quiz by its id, which a pasted block may bring along. A removed element leaves them.
@@ -214,10 +222,21 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   #mount(module: QuizModule, questions: Question[]): void {
     const answers = this.#attempt.shown(questions, this.#firstCounts);
-    const props = { isChinese: this.#isChinese, questions: questions.map(this.#shuffled), answers };
+    const shown = withPagesPictures(questions.map(this.#shuffled), this);
+    const props = { isChinese: this.#isChinese, questions: shown, answers };
     this.#island = module.mount_quiz(this.#page.appendChild(make("div")), props);
+    this.#page.append(this.#total);
+    this.#showTotal();
     // The page's font may still be on its way.
     void this.ownerDocument.fonts.ready.then(() => fitLabels(this.#page));
+  }
+
+  // A single question's mark says it all.
+  #showTotal(): void {
+    const questions = this.#questions ?? [];
+    const { score } = this;
+    const isDue = score && questions.length > 1 && this.#attempt.hasAnswered(questions, questions.at(-1));
+    this.#total.textContent = isDue ? wordsIn(this.#isChinese).total(score) : "";
   }
 
   // The option's words count too, or else all quizzes with the same seed would move their options alike.
@@ -241,14 +260,15 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     if (!CAN_DRAW) return;
     const theme = themeOf(this);
     STYLE.apply(this.#root, theme);
-    // The browser draws the radio buttons.
+    // The browser draws the radio buttons and the checkboxes.
     this.#page.style.colorScheme = theme;
   };
 
   readonly #reportAnswer = (event: Event): void => {
     const answer = (event as CustomEvent<FencelabAnswer>).detail;
     const before = this.#attempt.history;
-    this.#attempt.record(this.#questions ?? [], answer.question, answer.option);
+    this.#attempt.record(this.#questions ?? [], answer);
+    this.#showTotal();
     this.#otherTabs?.tell({ before, state: this.state });
     const { score } = this;
     this.dispatchEvent(new CustomEvent("answer", { detail: answer, bubbles: true }));

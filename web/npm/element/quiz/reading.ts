@@ -6,6 +6,7 @@ import type { Mistake } from "../mistakes";
 export interface Reading {
   questions: Question[];
   printed: PrintedQuestion[];
+  pictures: string[];
   mistakes: Remark[];
   warnings: Remark[];
 }
@@ -14,13 +15,15 @@ export interface PrintedQuestion {
   title: string;
   stem: Passage[];
   says: Passage[];
+  has_boxes: boolean;
   options: { verdict: string; text: Passage[] }[];
 }
 
 export type Passage =
   | { kind: "paragraph" | "quotation"; spans: Span[] }
   | { kind: "list-item"; marker: string; spans: Span[] }
-  | { kind: "listing"; code: string };
+  | { kind: "listing"; code: string }
+  | { kind: "table"; rows: Span[][][] };
 
 export interface Span {
   text: string;
@@ -28,6 +31,7 @@ export interface Span {
   is_strong?: boolean;
   is_emphasised?: boolean;
   link?: string;
+  picture?: string;
 }
 
 export interface Remark {

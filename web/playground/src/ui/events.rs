@@ -89,7 +89,11 @@ pub struct AnswerDetail {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub option: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    pub options: Option<Vec<String>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub belief: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text: Option<String>,
 }
 
 /// What a link to the lab keeps.

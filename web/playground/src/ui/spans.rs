@@ -25,12 +25,25 @@ pub fn passages(passages: &[Passage]) -> Html {
             <span class="fl-passage fl-list-item"><span>{ marker }</span><span>{ styled(spans) }</span></span>
         },
         Passage::Listing { code } => html! { <code class="fl-passage fl-code-lines" translate="no">{ code }</code> },
+        Passage::Table { rows, .. } => table(rows),
     }))
 }
 
+/// An HTML parser would end the paragraph at a `<table>`.
+fn table(rows: &[Vec<Vec<Span>>]) -> Html {
+    let rows = rows.iter().enumerate().map(|(place, cells)| {
+        let role = if place == 0 { "columnheader" } else { "cell" };
+        let cells = cells.iter().map(|cell| html! { <span {role}>{ styled(cell) }</span> });
+        html! { <span role="row">{ each(cells) }</span> }
+    });
+    html! { <span class="fl-passage fl-table"><span role="table">{ each(rows) }</span></span> }
+}
+
 fn styled(spans: &[Span]) -> Html {
-    each(spans.iter().map(|Span { text, is_code, is_strong, is_emphasised, link }| {
-        let mut view = if *is_code {
+    each(spans.iter().map(|Span { text, is_code, is_strong, is_emphasised, link, picture }| {
+        let mut view = if let Some(src) = picture.clone() {
+            html! { <img class="fl-picture" {src} alt={text.clone()} /> }
+        } else if *is_code {
             html! { <code translate="no">{ text }</code> }
         } else {
             text.into()

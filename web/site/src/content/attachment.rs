@@ -34,8 +34,8 @@ pub const DOWNLOADS: &str = "downloads";
 
 const MEGABYTE: usize = 1 << 20;
 const PICTURE_BYTES_MAX: usize = 10 * MEGABYTE;
-/// It's part of the page.
-const SVG_BYTES_MAX: usize = 2 * MEGABYTE;
+/// For an SVG, and for a question's picture, which are part of the page.
+const INLINE_BYTES_MAX: usize = 2 * MEGABYTE;
 const DOWNLOAD_BYTES_MAX: usize = 100 * MEGABYTE;
 
 /// Endings that a download keeps on the server. Any other has to be text, and is published as `.txt`.
@@ -71,15 +71,44 @@ pub fn attach(prose: &mut Prose, folder: &Path, all: &mut Attachments) -> Result
 
 /// Adds the picture that a link below `root` names. Returns its address, from the page on.
 pub fn picture(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Problem> {
+    let is_svg = ending(&link::split(link).0) == "svg";
+    let most = if is_svg { INLINE_BYTES_MAX } else { PICTURE_BYTES_MAX };
+    let (file, format) = read_picture(link, root, most)?;
+    Ok(if format == "svg" {
+        data_address(&file, format)
+    } else {
+        add(file, "pictures", format, all)
+    })
+}
+
+/// Returns a `data:` address of the picture that a link below `folder` names.
+pub fn inline_picture(link: &str, folder: &Path) -> Result<String, Problem> {
+    let (file, format) = read_picture(link, &Root::new(folder.to_owned())?, INLINE_BYTES_MAX)?;
+    Ok(data_address(&file, format))
+}
+
+fn data_address(picture: &Attachment, format: &str) -> String {
+    let media_type = match format {
+        "svg" => "svg+xml",
+        "jpg" => "jpeg",
+        other => other,
+    };
+    format!("data:image/{media_type};base64,{}", STANDARD.encode(&picture.bytes))
+}
+
+/// A picture of at most this size, and the ending of its format.
+fn read_picture(
+    link: &str,
+    root: &Root,
+    most: usize,
+) -> Result<(Attachment, &'static str), Problem> {
     if link::target(link) != Target::Relative || link.starts_with("//") {
         return Err(elsewhere(link));
     }
-    let is_svg = ending(&link::split(link).0) == "svg";
-    let (name, bytes) = read(link, root, if is_svg { SVG_BYTES_MAX } else { PICTURE_BYTES_MAX })?;
-    if is_svg && String::from_utf8_lossy(&bytes).contains("<svg") {
-        return Ok(format!("data:image/svg+xml;base64,{}", STANDARD.encode(bytes)));
-    }
-    let ending = match imagesize::image_type(&bytes) {
+    let (name, bytes) = read(link, root, most)?;
+    let is_svg = ending(&name) == "svg" && String::from_utf8_lossy(&bytes).contains("<svg");
+    let format = match imagesize::image_type(&bytes) {
+        _ if is_svg => "svg",
         Ok(ImageType::Png) => "png",
         Ok(ImageType::Jpeg) => "jpg",
         Ok(ImageType::Gif) => "gif",
@@ -93,7 +122,7 @@ pub fn picture(link: &str, root: &Root, all: &mut Attachments) -> Result<String,
         }
     };
     let size = imagesize::blob_size(&bytes).ok();
-    Ok(add(Attachment { name, bytes, size }, "pictures", ending, all))
+    Ok((Attachment { name, bytes, size }, format))
 }
 
 fn linked(link: &str, root: &Root, all: &mut Attachments) -> Result<String, Problem> {

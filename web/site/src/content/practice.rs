@@ -2,7 +2,7 @@
 //! its claims and its words. A variant counts only if it runs just as the original does.
 
 use fencelab::{Run, sim::Event, time::Ms, timeline::parse};
-use fencelab_lesson::question::{ChooseKind, ChooseOption, Key, Kind, Question};
+use fencelab_lesson::question::{ChooseOption, Key, Kind, Question};
 use std::mem::discriminant;
 
 const FACTORS: [u32; 5] = [2, 5, 3, 6, 4];
@@ -40,7 +40,9 @@ pub fn variants(item: &Question<String>) -> Vec<Question<String>> {
 
 fn variant(item: &Question<String>, factor: u32) -> Option<Question<String>> {
     let Kind::Choose(original) = &item.kind else { return None };
-    if original.kind == ChooseKind::Marked || item.is_retired {
+    // A mark isn't checked again with other numbers.
+    let is_marked = original.options.iter().any(|option| option.key.mark().is_some());
+    if is_marked || item.is_retired {
         return None;
     }
 

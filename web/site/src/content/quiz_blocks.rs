@@ -2,7 +2,7 @@
 
 use crate::{
     content::{
-        highlight,
+        attachment, highlight,
         memo::Memo,
         name,
         prose::{Prose, QuizSource},
@@ -15,7 +15,7 @@ use fencelab_lesson::{
     question::{Kind, Question, Quiz},
 };
 use fencelab_quiz::{Mistake, PlacedQuestion, QuizBlock, read_for_lesson};
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, path::Path};
 
 /// The quizzes of a lesson's blocks.
 #[derive(Default)]
@@ -28,18 +28,18 @@ pub struct BlockQuizzes<Text = Words> {
 /// With two languages, each block is paired with the one in the same place of the other file. `prose` gets the warnings.
 pub fn read(lesson: &str, prose: &mut [Prose; 2], langs: &[Lang]) -> Result<BlockQuizzes, Problem> {
     if let [lang] = *langs {
-        let only = of_prose(lesson, &mut prose[lang as usize])?;
+        let only = of_prose(lesson, &mut prose[lang as usize], lang)?;
         return Ok(only.converted(|question| question.map(|_, text| Words::only(lang, text))));
     }
 
-    let chinese = of_prose(lesson, &mut prose[Lang::Zh as usize])?;
-    let english = of_prose(lesson, &mut prose[Lang::En as usize])?;
+    let chinese = of_prose(lesson, &mut prose[Lang::Zh as usize], Lang::Zh)?;
+    let english = of_prose(lesson, &mut prose[Lang::En as usize], Lang::En)?;
     if let Some(place) =
         chinese.first_difference(&english).or_else(|| english.first_difference(&chinese))
     {
         return Err(Problem::new(bilingual!(
-            zh: "zh.md和en.md里的测验要一一对应：题目、选项、id、误区、答案和有没有改法都要相同",
-            en: "zh.md and en.md need the same quizzes: the same questions and options in the same order, with the same ids, beliefs and keys, and a fix in both or in neither",
+            zh: "zh.md和en.md里的测验要一一对应：题目、选项、id、误区、答案、有没有改法，以及预测题和动手题的时间线都要相同",
+            en: "zh.md and en.md need the same quizzes: the same questions and options in the same order, with the same ids, beliefs and keys, a fix in both or in neither, and the same timelines in predictions and exercises",
         ))
         .at(place));
     }
@@ -47,7 +47,7 @@ pub fn read(lesson: &str, prose: &mut [Prose; 2], langs: &[Lang]) -> Result<Bloc
     Ok(english.converted(|question| paired(translations.next().unwrap_or(question), question)))
 }
 
-fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Problem> {
+fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<String>, Problem> {
     static READ: Memo<Result<QuizBlock, Vec<Mistake>>> = Memo::new();
     let mut read = BlockQuizzes::default();
     let mut warnings = Vec::new();
@@ -55,10 +55,11 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Pro
     let mut count = 0;
     for QuizSource { id, line: fence, text } in &prose.quizzes {
         let place = |line: usize| prose.place(fence + line);
-        let block = READ.get(text, || read_for_lesson(text)).map_err(|mut mistakes| {
-            let first = mistakes.remove(0);
-            Problem::new(first.message).at(place(first.line))
-        })?;
+        let block =
+            READ.get(&(text, lang), || read_for_lesson(text, lang)).map_err(|mut mistakes| {
+                let first = mistakes.remove(0);
+                Problem::new(first.message).at(place(first.line))
+            })?;
         warnings.extend(
             block
                 .warnings
@@ -81,7 +82,9 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Pro
             }
             complete(&mut question, &language);
 
-            warnings.extend(relative_link(&question).map(|warning| warning.at(place(line))));
+            let mut found = Vec::from_iter(relative_link(&question));
+            found.extend(include_pictures(&mut question, &prose.file));
+            warnings.extend(found.into_iter().map(|warning| warning.at(place(line))));
             read.places.insert(question.id.clone(), place(line));
             for (choice, line) in question.choices().into_iter().zip(option_lines) {
                 read.places.insert(format!("{}/{}", question.id, choice.id), place(line));
@@ -97,8 +100,8 @@ fn of_prose(lesson: &str, prose: &mut Prose) -> Result<BlockQuizzes<String>, Pro
 }
 
 /// The quiz of a block that is in no lesson.
-pub fn alone(id: &str, text: &str) -> Result<Quiz<String>, Mistake> {
-    let block = fencelab_quiz::read(text).map_err(|mut mistakes| mistakes.remove(0))?;
+pub fn alone(id: &str, text: &str, lang: Lang) -> Result<Quiz<String>, Mistake> {
+    let block = fencelab_quiz::read(text, lang).map_err(|mut mistakes| mistakes.remove(0))?;
     let mut items = Vec::new();
     for PlacedQuestion { mut question, language, .. } in block.questions {
         complete(&mut question, &language);
@@ -116,6 +119,22 @@ fn complete(question: &mut Question<String>, language: &str) {
     let patch = claim.fix.iter().flat_map(|fix| fix.patch.lines());
     let patched: String = patch.flat_map(|line| [&line[1..], "\n"]).collect();
     claim.colours = highlight::of_listings([(claim.code.as_str(), language), (&patched, language)]);
+}
+
+/// The review page, embeds and packages show a question too, so it carries its pictures with it. Returns a warning for
+/// each that can't be read, and leaves its description.
+fn include_pictures(question: &mut Question<String>, prose_file: &Path) -> Vec<Problem> {
+    let folder = prose_file.parent().unwrap_or(prose_file);
+    let mut warnings = Vec::new();
+    let passages = question.formatted.iter_mut().flat_map(|text| &mut text.passages);
+    for span in passages.flat_map(Passage::spans_mut) {
+        let Some(link) = span.picture.take() else { continue };
+        match attachment::inline_picture(&link, folder) {
+            Ok(address) => span.picture = Some(address),
+            Err(problem) => warnings.push(problem.warning_if(true)),
+        }
+    }
+    warnings
 }
 
 fn relative_link(question: &Question<String>) -> Option<Problem> {

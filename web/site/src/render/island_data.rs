@@ -64,7 +64,7 @@ pub fn of_question(
 ) -> Result<QuizData, Problem> {
     let quiz = Quiz { id: question.id.clone(), items: vec![question.in_lang(lang)] };
     let mut data = QuizData::new(&lesson.id, quiz, lang);
-    if let Some(text) = question.timeline().filter(|_| question.is_prediction()) {
+    if let Some(text) = question.timeline().filter(|_| !question.is_scored()) {
         let figure = lesson.timelines.iter().find(|(_, own)| *own == text);
         let setup = setup(figure.map_or("", |(name, _)| name), text)?;
         data.axis = Some(FigureAxis::of_text(text, setup.clone()));

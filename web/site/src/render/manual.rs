@@ -81,7 +81,7 @@ fn timeline(text: &str, fence: usize, page: &ManualPage) -> Result<Markup, Probl
 
 fn quiz(text: &str, fence: usize, page: &ManualPage, book: &Book) -> Result<Markup, Problem> {
     let name = example_name(text);
-    let quiz = quiz_blocks::alone(&name, text)
+    let quiz = quiz_blocks::alone(&name, text, LANG)
         .map_err(|mistake| Problem::new(mistake.message).at(page.place(fence + mistake.line)))?;
 
     let mut data = QuizData::new(&name, quiz, LANG);

@@ -5,7 +5,10 @@ use crate::{
     render::{code, package::Attempts},
 };
 use fencelab::{pick, wording::Lang};
-use fencelab_lesson::{question::Question, record::TestForm};
+use fencelab_lesson::{
+    question::Question,
+    record::{StoredAnswer, TestForm},
+};
 use fencelab_playground::{Onward, SelfTestData};
 use maud::{Markup, html};
 
@@ -23,12 +26,14 @@ pub fn data(test: &Lesson, book: &Book, lang: Lang) -> SelfTestData {
 
 fn form(test: &Lesson) -> TestForm {
     let oldest = |item: &Question| test.successors.lineage(&item.id).pop().map(str::to_owned);
-    let key = |item: &Question| Some((item.id.clone(), item.right_choice()?.id.clone()));
+    let key = |item: &Question| {
+        (item.id.clone(), StoredAnswer::new(item, &item.right_answer(), false).given)
+    };
     TestForm {
         id: test.id.clone(),
         current: test.asked().map(|item| item.id.clone()).collect(),
         original: test.asked().filter_map(oldest).collect(),
-        keys: test.items().filter_map(key).collect(),
+        keys: test.items().map(key).collect(),
     }
 }
 

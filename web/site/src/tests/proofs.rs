@@ -57,8 +57,8 @@ fn in_a_block(row: &Row, proof: &str, fix: Option<&str>) -> Said {
             flag(row.fix_short_pauses, "short-pauses"),
         );
     }
-    let mut quiz =
-        fencelab_quiz::read(&block).map_err(|mut mistakes| mistakes.remove(0).message)?;
+    let mut quiz = fencelab_quiz::read(&block, fencelab::wording::Lang::En)
+        .map_err(|mut mistakes| mistakes.remove(0).message)?;
     Ok(quiz.questions.remove(0).proved.pop().expect("a claim").1)
 }
 

@@ -31,11 +31,10 @@ fn a_question_without_a_timeline_has_one_marked_answer() {
     put(&first.join("a.tl"), "lock L\n");
     put(&first.join("empty.tl"), "");
     for (piece, by, problem) in [
-        (", right = true", "", "(q/concept): this question has no timeline: mark exactly one"),
         (
-            "\"f\" }",
-            "\"f\", correct = true }",
-            "(q/concept): this question has no timeline: mark exactly one",
+            ", right = true",
+            "",
+            "(q/concept): this question has no timeline: mark each right answer",
         ),
         (
             "right = true",

@@ -23,8 +23,8 @@ use fencelab::{
     wording::Lang,
 };
 
-/// A page searches between two key presses, so it can't wait for more.
-const TYPED_STATES_MAX: u32 = 20_000;
+/// The states of a typed answer. A page searches between two key presses, so it can't wait for more.
+pub const TYPED_STATES_MAX: u32 = 20_000;
 
 /// How far a changed timeline has come.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -117,7 +117,8 @@ impl Change<String> {
         {
             return offered.clone();
         }
-        let [start, solution, own] = [&*self.timeline, &self.solution, text].map(Story::of_text);
+        let [start, solution, mut own] =
+            [&*self.timeline, &self.solution, text].map(Story::of_text);
         if offered.is_none() {
             self.check_kept(&start.lines, &own.lines)?;
             own.check_removes_only(&start, &solution)?;
@@ -126,9 +127,16 @@ impl Change<String> {
             }
         }
         if !is_met {
-            Ok(())
-        } else if is_to_break {
-            self.check_break(&start, &solution, own, offered.is_some(), lang)
+            return Ok(());
+        }
+        // Added work can't make something hold in every order.
+        let may_add_work = self.kind != ChangeKind::Break
+            && orders::properties_to_explore(&claims).next().is_some();
+        if offered.is_none() && !may_add_work {
+            own = self.without_added_work(&start, &solution, &own)?;
+        }
+        if is_to_break {
+            check_break(&start, &solution, &own, lang)
         } else {
             self.check_repair(&start, &solution, &own, &claims, lang)
         }
@@ -146,27 +154,18 @@ impl Change<String> {
         check_lines_stay(start.iter().filter(has_to_stay), own)
     }
 
-    /// Anybody can overwrite a store with a write of their own, or with one that ignores the lock.
-    fn check_break(
+    /// Anybody can overwrite a store with a write of their own, so the goal has to be met without those.
+    fn without_added_work(
         &self,
         start: &Story,
         solution: &Story,
-        mut own: Story,
-        is_offered: bool,
-        lang: Lang,
-    ) -> Result<(), Objection> {
-        if !is_offered && self.kind == ChangeKind::Break {
-            let rest = own.without_added_work([start, solution]);
-            if holds(&rest, &self.goal) != Ok(true) {
-                return Err(Objection::NotOffered);
-            }
-            own = Story::of_text(&rest);
+        own: &Story,
+    ) -> Result<Story, Objection> {
+        let rest = own.without_added_work([start, solution]);
+        if holds(&rest, &self.goal) != Ok(true) {
+            return Err(Objection::NotOffered);
         }
-        // An author may want to show just that.
-        match breaks_with_the_lock(start, solution, lang) {
-            Ok(()) => breaks_with_the_lock(start, &own, lang),
-            Err(_) => Ok(()),
-        }
+        Ok(Story::of_text(&rest))
     }
 
     /// `expect … holds` is about more than this run.
@@ -203,6 +202,14 @@ impl Change<String> {
             }
             _ => Ok(()),
         }
+    }
+}
+
+/// A write that ignores the lock breaks nothing, unless the author's solution shows just that.
+fn check_break(start: &Story, solution: &Story, own: &Story, lang: Lang) -> Result<(), Objection> {
+    match breaks_with_the_lock(start, solution, lang) {
+        Ok(()) => breaks_with_the_lock(start, own, lang),
+        Err(_) => Ok(()),
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod controls;
 mod exercise;
+mod from_solution;
 mod grade;
 mod hint;
 mod plan;
@@ -10,6 +11,7 @@ mod tests;
 
 pub use controls::{Controls, Drag, Version, axis_end};
 pub use exercise::{Change, ChangeKind};
-pub use grade::Grade;
+pub use from_solution::SolutionFlaw;
+pub use grade::{Grade, TYPED_STATES_MAX};
 pub use hint::Hint;
 pub use plan::{Dragged, Offer, plan};

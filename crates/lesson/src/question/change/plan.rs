@@ -1,4 +1,4 @@
-//! Makes the controls of an exercise when the site is built: from what its author offers, or else from its solution.
+//! Makes the controls of an exercise: from what its author offers, or else from its solution.
 
 use super::{
     controls::{Controls, Drag, Version, axis_end, handles_of},
@@ -18,7 +18,7 @@ use fencelab::{
         drag::{Handle, HandleKind},
         insert,
     },
-    explore::{Explorer, Options},
+    explore::{Explorer, Options, STATES_MAX},
     ids::StoreId,
     say,
     store::Policy,
@@ -65,28 +65,37 @@ pub fn plan(
 ) -> Result<Controls<Words>, Words> {
     let start = &change.timeline;
     let is_offered = drag.is_some() || !options.is_empty();
-    let mut versions = if is_offered {
+    let versions = if is_offered {
         let offers = std::iter::once(Offer { drag, ..Offer::default() }).chain(options);
         offers.map(|offer| offered(start, &change.solution, offer)).collect::<Result<_, _>>()?
     } else {
         derived(start, &change.solution)
     };
-    let claims = final_claims(start, &change.goal);
+    // One run proves that a design breaks, whoever thought of it. It can't prove a fix.
+    let closed = is_offered && change.kind != ChangeKind::Break;
+    Ok(Controls { closed, ..explored(change, versions, STATES_MAX) })
+}
+
+/// Notes in each version what its other orders lead to.
+pub(super) fn explored(
+    change: &Change,
+    mut versions: Vec<Version<Words>>,
+    states_max: u32,
+) -> Controls<Words> {
+    let claims = final_claims(&change.timeline, &change.goal);
     // Other goals are about one run.
     for version in versions.iter_mut().filter(|_| says_holds(&claims)) {
         // The explorer tries all times, so one value of a dragged number stands for all.
         let mut all = version.timelines().into_iter();
         let met = all.find(|text| holds(text, &change.goal) == Ok(true));
-        let explorer = Explorer::new(Options::default());
+        let explorer = Explorer::new(Options { states_max, ..Options::default() });
         if let Some(found) = met.and_then(|text| unproved(&text, &claims, explorer)) {
             version.unproved =
                 Words::of(|lang| wording::property(found.property(), lang).to_owned());
         }
     }
     let end = versions.iter().flat_map(Version::timelines).map(|text| end_of(&text)).max();
-    // One run proves that a design breaks, whoever thought of it. It can't prove a fix.
-    let closed = is_offered && change.kind != ChangeKind::Break;
-    Ok(Controls { versions, closed, end: end.unwrap_or_default() })
+    Controls { versions, closed: false, end: end.unwrap_or_default() }
 }
 
 fn offered(start: &str, solution: &str, offer: Offer) -> Result<Version<Words>, Words> {
@@ -133,7 +142,7 @@ fn added(text: &str, line: &str) -> Option<String> {
 }
 
 /// The number or the store's check that the solution changes. Any other change has to be typed.
-fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
+pub(super) fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
     let [gone, _] = differing(start, solution);
     let is_changed = |handle: &Handle| matches!(&*gone, [line] if line.number == handle.line);
     let handle = handles_of(start)

@@ -45,9 +45,11 @@ pub enum ProblemCode {
     StepCount,
     /// An explanation or a feedback is left out.
     NoFeedback,
-    /// In a question without a timeline, not exactly one answer is marked as right.
-    NotOneMarked,
-    /// The same in a colleague's claim.
+    /// In a question without a timeline, no answer is marked as right.
+    NoneMarked,
+    /// The run doesn't agree with an answer's mark.
+    WrongMark,
+    /// In a colleague's claim, not exactly one answer is marked as right.
     NotOneVerdict,
 }
 
@@ -91,9 +93,12 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
         ProblemCode::NoFeedback => say!(lang,
             zh: "读者看不到理由：给题目写explain，给每个选项写feedback",
             en: "readers aren't told why: give the question an `explain`, and each answer a `feedback`"),
-        ProblemCode::NotOneMarked => say!(lang,
-            zh: "这道题没有时间线：给正好一个选项写right = true",
-            en: "this question has no timeline: mark exactly one answer with `right = true`"),
+        ProblemCode::NoneMarked => say!(lang,
+            zh: "这道题没有时间线：给正确选项写right = true",
+            en: "this question has no timeline: mark each right answer with `right = true`"),
+        ProblemCode::WrongMark => say!(lang,
+            zh: "这个选项的标记和运行结果不符：论断成立的选项，才写right = true",
+            en: "the run doesn't agree with this answer's mark: exactly those whose claim is true have `right = true`"),
         ProblemCode::NotOneVerdict => say!(lang,
             zh: "请给正好一个选项写right = true",
             en: "mark exactly one answer with `right = true`"),
@@ -107,8 +112,8 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
             zh: "没有哪个选项的论断在这条时间线上成立：改时间线或论断",
             en: "no answer's claim is true of this timeline: change the timeline or a claim"),
         ProblemCode::SeveralRightAnswers => say!(lang,
-            zh: "不止一个选项的论断成立：让其中一个说得更具体",
-            en: "several answers' claims are true: make one of them say more"),
+            zh: "不止一个选项的论断成立：让其中一个说得更具体；如果是多选题，就给它们都写上right = true",
+            en: "several answers' claims are true: make one of them say more or, for checkboxes in a quiz, give each `right = true`"),
         ProblemCode::OneAnswer => say!(lang,
             zh: "至少要有两个选项",
             en: "there's nothing to choose from: add a second answer"),

@@ -14,8 +14,8 @@ use yew::prelude::*;
 
 pub use data::{QuizData, SelfTestData};
 pub use kinds::{
-    Draft, Graded, Host, QuestionProps, QuestionView, QuizContext, Timeline, question_svg,
-    words::{title, verdict},
+    Draft, Graded, Host, QuestionProps, QuestionView, QuizContext, Timeline, question_svg, untold,
+    words::{title, verdict, words},
 };
 pub use modes::{QuestionList, announce_from, first_open};
 

@@ -29,22 +29,35 @@ pub struct ChoiceFile {
 }
 
 impl ChoiceFile {
+    pub fn is_marked(&self) -> bool {
+        self.right == Some(true)
+    }
+
     /// An option of a claim. `question` is that claim's id.
     pub fn of_claim(self, folder: &Folder<'_>, question: &str) -> Result<ClaimOption, Problem> {
         let agrees = self.agrees().map_err(|message| self.problem(folder, question, message))?;
-        Ok(ClaimOption { agrees, is_right: self.right == Some(true), choice: self.into_choice() })
+        Ok(ClaimOption { agrees, is_right: self.is_marked(), choice: self.into_choice() })
     }
 
-    /// An option of any other question. A schedule has a `goal` for the timelines of its options.
+    /// An option of any other question. A schedule has a `goal` for the timelines of its options. A question
+    /// `has_boxes` if several of its options are marked.
     pub fn of_choose(
         self,
         folder: &Folder<'_>,
         question: &str,
         kind: ChooseKind,
         goal: Option<&str>,
+        has_boxes: bool,
     ) -> Result<ChooseOption, Problem> {
         let problem = |message| self.problem(folder, question, message);
-        let key = self.key(kind, goal).map_err(problem)?;
+        let key = self.key(kind, goal, has_boxes).map_err(problem)?;
+        // A stored answer has spaces between its ids.
+        if has_boxes && (self.id.is_empty() || self.id.contains(char::is_whitespace)) {
+            return Err(problem(bilingual!(
+                zh: "多选题的选项id要是一个词，不能有空格",
+                en: "where several answers are right, a choice's id has to be one word, without spaces",
+            )));
+        }
         if self.verdict.is_some() {
             return Err(problem(bilingual!(
                 zh: "只有claim题的选项才有verdict：删掉它，或者给题目写kind = \"claim\"",
@@ -73,7 +86,7 @@ impl ChoiceFile {
         self.timeline.is_some() || self.claim.is_some() || self.refute.is_some()
     }
 
-    fn key(&self, kind: ChooseKind, goal: Option<&str>) -> Result<Key, Words> {
+    fn key(&self, kind: ChooseKind, goal: Option<&str>, has_boxes: bool) -> Result<Key, Words> {
         if kind == ChooseKind::Marked {
             if self.is_about_a_run() {
                 return Err(bilingual!(
@@ -81,9 +94,9 @@ impl ChoiceFile {
                     en: "this question has no `timeline`: add one, or leave out `claim` and `refute` and mark the answer with `right = true`",
                 ));
             }
-            return Ok(Key::Marked(self.right == Some(true)));
+            return Ok(Key::Marked(self.is_marked()));
         }
-        if self.right.is_some() {
+        if self.right.is_some() && (!has_boxes || goal.is_some()) {
             return Err(bilingual!(
                 zh: "有时间线的题，答案由运行决定：不写right，改写claim",
                 en: "with a timeline, the run says which answer is right: write a `claim` instead of `right`",
@@ -91,6 +104,9 @@ impl ChoiceFile {
         }
         match (goal, &self.timeline, &self.claim, &self.refute) {
             (Some(goal), Some(_), None, None) => Ok(Key::Expects(goal.to_owned())),
+            (None, None, Some(claim), _) if has_boxes => {
+                Ok(Key::Confirmed { expects: claim.clone(), is_right: self.is_marked() })
+            }
             (None, None, Some(claim), _) => Ok(Key::Expects(claim.clone())),
             _ => Err(bilingual!(
                 zh: "选项要有claim；schedule题的选项改为timeline",

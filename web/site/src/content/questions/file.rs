@@ -75,7 +75,7 @@ enum FileKind {
 impl FileKind {
     fn parse(name: &str) -> Result<Self, Words> {
         const KINDS: &str = "claim, choice, happened, schedule, break, fix, place, order";
-        let choose = name.parse().ok().filter(|kind| *kind != ChooseKind::Predict);
+        let choose = name.parse::<ChooseKind>().ok().filter(|kind| !kind.is_prediction());
         let kind = match name {
             "claim" => Some(Self::Claim),
             "order" => Some(Self::Order),
@@ -225,9 +225,11 @@ impl QuestionFile {
             }
             (kind, _) => kind,
         };
-        let choices = self.choices.take().unwrap_or_default().into_iter();
+        let choices = self.choices.take().unwrap_or_default();
+        let has_boxes = choices.iter().filter(|file| file.is_marked()).count() > 1;
+        let goal = self.goal.as_deref();
         let options =
-            choices.map(|file| file.of_choose(folder, &self.id, kind, self.goal.as_deref()));
+            choices.into_iter().map(|file| file.of_choose(folder, &self.id, kind, goal, has_boxes));
         Ok(Choose {
             kind,
             options: options.collect::<Result<_, _>>()?,

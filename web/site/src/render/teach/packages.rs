@@ -87,6 +87,6 @@ pub fn numbered_title(lesson: &Lesson, book: &Book, lang: Lang) -> String {
 
 /// How many questions and levels a new attempt is scored on.
 pub fn scored_count(lesson: &Lesson, book: &Book, lang: Lang) -> usize {
-    let questions = lesson.asked().filter(|item| !item.is_prediction());
+    let questions = lesson.asked().filter(|item| item.is_scored());
     questions.count() + level::shown_in(lesson, &book.levels, lang).count()
 }

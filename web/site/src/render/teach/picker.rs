@@ -131,7 +131,7 @@ fn questions(lesson: &Lesson, number: usize, lang: Lang) -> Vec<Offer> {
     for (place, item) in (1..).zip(quizzes.flat_map(|quiz| &quiz.items)) {
         let path = format!("{}/{}", lesson.id, item.id);
         let kind = say!(lang, zh: "题{number}.{place}", en: "Question {number}.{place}");
-        let is_scored = !item.is_prediction();
+        let is_scored = item.is_scored();
         offers.push(Offer::new(path, &kind, &opening(item, lang), is_scored, lang));
     }
     offers

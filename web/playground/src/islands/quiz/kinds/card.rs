@@ -123,14 +123,15 @@ fn listing(props: &QuestionProps, remedy: Option<Remedy<'_>>) -> Option<Html> {
 /// What the reader has said, and the right option. Below a question, only what isn't there already.
 fn answers(props: &QuestionProps, answer: &Answer, reminder: Option<Html>) -> Html {
     let is_alone = reminder.is_some();
-    let wrong = props.question().wrong_choice(answer);
+    let picked = props.question().picked(answer);
+    let is_wrong = !picked.is_empty() && !props.question().is_solved_by(answer);
     html! {
         <div class="fl-card-answers">
             { reminder }
-            if let Some(choice) = wrong.filter(|_| is_alone) {
-                <p class="fl-small-print">{ props.words().you_chose }{ "“" }{ options::text(props, choice) }{ "”" }</p>
+            if is_wrong && is_alone {
+                <p class="fl-small-print">{ props.words().you_chose }{ options::quoted(props, &picked) }</p>
             }
-            if is_alone || wrong.is_some() { { feedback::key(props) } }
+            if is_alone || is_wrong { { feedback::key(props) } }
         </div>
     }
 }

@@ -80,7 +80,7 @@ fn buttons(
         false
     });
 
-    let other = if is_prediction {
+    let other = if !props.question().is_scored() {
         html! { <button type="button" class="fl-skip" disabled={is_still} onclick={skip(props, state)}>{ words.skip }</button> }
     } else if parts.can_skip && !parts.is_whole {
         let onclick = single_click(check.reform(|()| false));

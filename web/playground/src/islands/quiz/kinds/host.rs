@@ -1,7 +1,10 @@
 //! What a question asks of the page around it.
 
 use fencelab::sim::EventId;
-use fencelab_diagram::controls::{NOTHING, Setup};
+use fencelab_diagram::{
+    controls::{NOTHING, Setup},
+    layout::FigureAxis,
+};
 use fencelab_lesson::{
     question::{Answer, Question},
     record::KeptText,
@@ -71,6 +74,9 @@ impl Graded {
 pub trait Host {
     /// A figure of a timeline.
     fn timeline(&self, timeline: Timeline<'_>) -> Html;
+
+    /// The axis that this figure has. A prediction's picture has the same, so that nothing moves when it plays on.
+    fn axis(&self, text: &str, names: &[(String, String)]) -> FigureAxis;
 
     /// The figure that a question or a belief names, under a `name` that is unique within the quiz. A `promise` that
     /// isn't empty is its headline.

@@ -15,7 +15,7 @@ mod stage;
 pub mod words;
 
 pub use checking::single_click;
-pub use choose::question_svg;
+pub use choose::{question_svg, untold};
 pub use host::{Draft, Graded, Host, Timeline};
 pub use props::{QuestionProps, QuizContext};
 
@@ -80,7 +80,8 @@ pub fn form(props: &QuestionProps, answer: &Answer, is_checked: bool, to_answer:
     html! {
         <form class={classes!("fl-question", (!props.is_current).then_some("fl-other-question"))} {onsubmit}
             data-guessed={(is_checked && question.is_prediction()).then_some("")} data-chosen={result}
-            data-item={question.id.clone()} data-kind={question.published_kind()}>
+            data-item={question.id.clone()} data-kind={question.published_kind()}
+            data-unscored={(!question.is_scored()).then_some("")}>
             <@{props.quiz.heading} class="fl-title">{ words::title(&props.quiz.questions, props.place, props.quiz.lang) }</@>
             <p class="fl-stem" id={props.stem_id()}>{ props.text(&question.stem) }</p>
             <div class="fl-facts">{ facts.unwrap_or_else(|| html! { <span /> }) }</div>

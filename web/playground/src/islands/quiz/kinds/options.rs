@@ -13,15 +13,19 @@ pub fn view(
     pick: &Callback<Answer>,
 ) -> Html {
     let question = props.question();
+    let has_boxes = question.has_several_answers();
     let options = question.choices().into_iter().map(|choice| {
-        let own = Answer::Chosen(choice.id.clone());
-        let is_picked = *answer == own;
+        let is_picked = answer.picks(&choice.id);
+        let is_marked = is_picked && is_checked;
+        let next = if has_boxes { answer.toggled(&choice.id) } else { Answer::Chosen(choice.id.clone()) };
         html! {
-            <label key={choice.id.clone()} class={classes!("fl-choice", is_picked.then_some("fl-on"))}>
-                <input type="radio" name={format!("{}-{}", props.quiz.name, question.id)}
-                    value={choice.id.clone()} checked={is_picked} onchange={pick.reform(move |_| own.clone())} />
+            <label key={choice.id.clone()} class={classes!("fl-choice", is_picked.then_some("fl-on"))}
+                data-tick={(is_marked && has_boxes).then(|| right_or_wrong(question.is_right(choice)))}>
+                <input type={if has_boxes { "checkbox" } else { "radio" }} name={format!("{}-{}", props.quiz.name, question.id)}
+                    value={choice.id.clone()} checked={is_picked} onchange={pick.reform(move |_| next.clone())} />
                 <span class="fl-mark-of-choice">
-                    if is_picked && is_checked { <strong>{ mark(props, choice) }</strong>{ props.words().you_said } }
+                    if is_marked && !has_boxes { <strong>{ mark(props, choice) }</strong>{ props.words().you_said } }
+                    if is_marked && has_boxes { { mark_of_tick(props, choice) } }
                 </span>
                 <span class="fl-choice-text">{ text(props, choice) }</span>
                 if let Kind::Choose(choose) = &question.kind { { choose::facts_of_option(choose, choice) } }
@@ -36,7 +40,10 @@ pub fn view(
         <>
             // The style sheet shows this where an instructor has chosen it.
             if question.has_one_try() { <p class="fl-first-counts">{ props.words().first_counts }</p> } else { <span /> }
-            <fieldset class="fl-choices" aria-labelledby={label} disabled={is_disabled}>{ each(options) }</fieldset>
+            <fieldset class="fl-choices" aria-labelledby={label} disabled={is_disabled}>
+                { has_boxes.then(|| html! { <legend>{ props.words().tick_all }</legend> }) }
+                { each(options) }
+            </fieldset>
         </>
     }
 }
@@ -60,11 +67,30 @@ pub fn mark(props: &QuestionProps, choice: &Choice<String>) -> &'static str {
     }
 }
 
+fn mark_of_tick(props: &QuestionProps, choice: &Choice<String>) -> &'static str {
+    if props.question().is_right(choice) {
+        props.words().rightly_ticked
+    } else {
+        props.words().wrongly_ticked
+    }
+}
+
 /// What the style sheet calls a checked answer.
 pub fn result(question: &Question<String>, answer: &Answer) -> &'static str {
-    match question.chosen(answer) {
-        Some(choice) if question.is_right(choice) => "right",
-        Some(_) => "wrong",
-        None => "nothing",
+    if *answer == Answer::Nothing {
+        "nothing"
+    } else {
+        right_or_wrong(question.is_solved_by(answer))
     }
+}
+
+fn right_or_wrong(is_right: bool) -> &'static str {
+    if is_right { "right" } else { "wrong" }
+}
+
+/// Options in quotation marks, one after the other.
+pub fn quoted(props: &QuestionProps, choices: &[&Choice<String>]) -> Html {
+    each(choices.iter().enumerate().map(|(place, choice)| {
+        html! { <>{ if place == 0 { "“" } else { " “" } }{ text(props, choice) }{ "”" }</> }
+    }))
 }

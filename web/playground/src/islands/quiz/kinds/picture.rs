@@ -55,7 +55,7 @@ impl<'a> Picture<'a> {
     /// The one that's closest to the answer: its own, its belief's, or the question's.
     pub fn of(props: &'a QuestionProps, answer: &Answer) -> Option<Self> {
         let question = props.question();
-        let choice = question.chosen(answer).or_else(|| question.right_choice())?;
+        let choice = question.chosen(answer).or_else(|| question.right_choices().pop())?;
         let figure = |name: &'a Option<String>| {
             let name = name.as_ref()?;
             props.quiz.host.fails(name).map(|_| Source::Figure(name))

@@ -6,7 +6,6 @@ use super::{
 };
 use crate::ui::spans::{passages, with_code};
 use fencelab::wording::Lang;
-use fencelab_diagram::layout::FigureAxis;
 use fencelab_lesson::{
     question::{Choice, Question},
     review::BeliefView,
@@ -24,8 +23,6 @@ pub struct QuizContext {
     pub questions: Vec<Question<String>>,
     /// The tag of a question's title.
     pub heading: &'static str,
-    /// For a prediction, the axis of the figure that answers it.
-    pub axis: FigureAxis,
     /// Whether exercises start with their timeline's text unfolded.
     pub shows_text: bool,
     /// Whether to render static HTML: questions and answers, without controls.

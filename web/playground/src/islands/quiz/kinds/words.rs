@@ -23,12 +23,17 @@ fencelab_lesson::texts! {
         wrong = { zh: "没答对。", en: "Not quite." },
         wrong_reason = { zh: "理由选错了。", en: "Not quite: right verdict, wrong reason." },
         you_said = { zh: "你选的是：", en: " You said:" },
+        tick_all = { zh: "多选：把对的都选上。", en: "Choose all that are right." },
+        rightly_ticked = { zh: "这一项是对的：", en: "This one is right:" },
+        wrongly_ticked = { zh: "这一项不对：", en: "This one isn't:" },
+        tick_missing = { zh: "还有对的选项没选上。", en: "Something that's right is still missing." },
         yes = { zh: "对。", en: "Yes. " },
         no = { zh: "不对。", en: "No. " },
         pseudocode = { zh: "伪代码", en: "pseudocode" },
         sql_that_ran = { zh: "实际运行过的SQL", en: "SQL that we ran" },
         points_to = { zh: "这个答案背后是一个常见误区：", en: "Your answer points to a common belief: " },
         comes_out = { zh: "答案是", en: "The answer is " },
+        come_out = { zh: "答案是", en: "The answers are " },
         read_why = { zh: "详细讲解：", en: "Read why: " },
         watch_it_fail = { zh: "看它怎么出错", en: "Watch it fail" },
         watch_it_run = { zh: "看它怎么运行", en: "Watch it run" },
@@ -75,7 +80,7 @@ pub fn title(questions: &[Question<String>], place: usize, lang: Lang) -> String
     let count = questions.len();
     match question.kind {
         Kind::Claim(_) => claim_title(place + 1, count, lang),
-        _ if question.is_prediction() => words(lang).predict.to_owned(),
+        _ if !question.is_scored() => words(lang).predict.to_owned(),
         _ if count == 1 => words(lang).question.to_owned(),
         _ => question_number(place + 1, count, lang),
     }

@@ -16,7 +16,7 @@ use crate::{
         words::words,
     },
 };
-use fencelab_diagram::paint::drawing;
+use fencelab_diagram::{layout::FigureAxis, paint::drawing};
 use fencelab_lesson::{
     question::{Answer, Question},
     record::{KeptText, Store, StoredAnswer, key},
@@ -38,7 +38,6 @@ pub fn quiz_context(data: &Rc<QuizData>, questions: Vec<Question<String>>) -> Qu
         name: data.lesson.clone(),
         questions,
         heading: if data.mode() == Mode::Lesson { "h3" } else { "h2" },
-        axis: data.axis.unwrap_or_default(),
         shows_text: data.shows_text,
         is_still: data.still,
         host: Box::new(Site { data: data.clone() }),
@@ -47,26 +46,35 @@ pub fn quiz_context(data: &Rc<QuizData>, questions: Vec<Question<String>>) -> Qu
 
 /// Tells the page about an answer: it may have to report a score.
 pub fn announce(lesson: &str, question: &Question<String>, graded: &Graded) {
-    answer_event(lesson, question, graded).send_to_window();
+    PageEvent::Answer(answer_detail(lesson, question, graded)).send_to_window();
 }
 
-/// [`announce`] for a quiz that is in no lesson. The event bubbles up from this element.
+/// [`announce`] for a quiz that is in no lesson. The event bubbles up from this element. It has an exercise's text,
+/// since nothing else keeps that.
 pub fn announce_from(root: &NodeRef, question: &Question<String>, graded: &Graded) {
-    answer_event("", question, graded).send_from(root);
+    let mut detail = answer_detail("", question, graded);
+    if let Answer::Changed(text) = &graded.answer {
+        detail.text = Some(text.clone());
+    }
+    PageEvent::Answer(detail).send_from(root);
 }
 
-fn answer_event(lesson: &str, question: &Question<String>, graded: &Graded) -> PageEvent {
-    let chosen = question.chosen(&graded.answer);
-    let detail = AnswerDetail {
+fn answer_detail(lesson: &str, question: &Question<String>, graded: &Graded) -> AnswerDetail {
+    let mut detail = AnswerDetail {
         lesson: lesson.to_owned(),
         question: question.id.clone(),
         kind: question.published_kind(),
         correct: graded.is_right,
         confidence: if graded.is_guess { "guess" } else { "" },
-        option: chosen.map(|choice| choice.id.clone()),
-        belief: chosen.and_then(|choice| choice.belief.clone()),
+        belief: question.chosen(&graded.answer).and_then(|choice| choice.belief.clone()),
+        ..AnswerDetail::default()
     };
-    PageEvent::Answer(detail)
+    match &graded.answer {
+        Answer::Chosen(id) => detail.option = Some(id.clone()),
+        Answer::Ticked(ids) => detail.options = Some(ids.iter().cloned().collect()),
+        Answer::Nothing | Answer::Changed(_) | Answer::Ordered(_) => {}
+    }
+    detail
 }
 
 struct Site {
@@ -96,6 +104,11 @@ impl Host for Site {
             <fencelab-timeline lang={lang.as_tag()} name={name.to_owned()} data-props={to_json(&props)}
                 data-edit={opens_editor.then_some("")} />
         }
+    }
+
+    fn axis(&self, text: &str, names: &[(String, String)]) -> FigureAxis {
+        let own = || FigureAxis::of_text(text, FigureProps::example_setup(names, None));
+        self.data.axis.unwrap_or_else(own)
     }
 
     fn figure(&self, figure: &str, name: &str, promise: &str) -> Option<Html> {

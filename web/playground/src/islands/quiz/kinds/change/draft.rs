@@ -1,8 +1,11 @@
 //! Keeps the text of an exercise, if its host has a place for that.
 
 use super::state::{Act, ExerciseState};
-use crate::islands::quiz::kinds::props::QuestionProps;
-use fencelab_lesson::{question::Change, record::KeptText};
+use crate::islands::quiz::kinds::{host::Draft, props::QuestionProps};
+use fencelab_lesson::{
+    question::{Answer, Change},
+    record::KeptText,
+};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,12 +22,20 @@ struct LastSave {
     has_worked: bool,
 }
 
+/// A host without drafts may still know the text that solved the exercise.
+fn answered(props: &QuestionProps) -> KeptText {
+    match props.quiz.host.stored_answer(props.question()) {
+        Some(Answer::Changed(text)) => KeptText { text: Some(text), replaced: None },
+        _ => KeptText::default(),
+    }
+}
+
 #[hook]
 pub fn use_draft(props: &QuestionProps, change: &Rc<Change<String>>) -> DraftState {
     let place = use_memo((), |()| props.quiz.host.draft(props.question()));
     let draft = place.as_deref();
     let state = use_reducer(|| {
-        ExerciseState::new(change.clone(), draft.map(|draft| draft.load()).unwrap_or_default())
+        ExerciseState::new(change.clone(), draft.map_or_else(|| answered(props), Draft::load))
     });
     let last = use_mut_ref(|| LastSave { text: state.text().to_owned(), has_worked: true });
 

@@ -59,7 +59,7 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
     } else {
         result::unsolved(state, &grade, lang)
     };
-    let smaller = if grade.is_smallest { "" } else { words.smaller };
+    let smaller = if grade.is_smallest || change.smallest.is_empty() { "" } else { words.smaller };
     let buttons = fencelab_diagram::words::words(lang);
     translatable(html! {
         <div class="fl-change" ref={root} data-key={draft.key}>
@@ -70,7 +70,7 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
             </p>
             <p class={if props.question().has_one_try() { "fl-first-counts" } else { "fl-hidden" }}>{ words.first_counts }</p>
             { options(props, state, &act) }
-            <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&change.smallest) }{ " " }{ with_code(&props.question().explain) }</p>
+            <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&change.smallest) }{ " " }{ props.text(&props.question().explain) }</p>
             <div class="fl-foot">
                 <button type="button" name="reset" disabled={!state.is_changed()} onclick={open(&act, &change.timeline)}>{ buttons.reset }</button>
                 <button type="button" class={hidden(state.replaced.is_none())}

@@ -21,8 +21,8 @@ pub fn facts(props: &QuestionProps, choose: &Choose<String>, answer: &Answer) ->
         ChooseKind::Marked => return None,
         ChooseKind::Answer | ChooseKind::Happened => QuestionPicture::of(choose).view(lang),
         ChooseKind::Schedule => pictures_of_options(props, choose, answer),
-        ChooseKind::Predict => {
-            html! { <GuessPicture asked={Rc::new(QuestionPicture::of(choose))} axis={props.quiz.axis} {lang} /> }
+        ChooseKind::Predict | ChooseKind::ScoredPredict => {
+            html! { <GuessPicture question={props.clone()} asked={Rc::new(QuestionPicture::of(choose))} /> }
         }
     };
     let texts = choose
@@ -66,7 +66,8 @@ pub fn facts_of_option(choose: &Choose<String>, choice: &Choice<String>) -> Opti
 }
 
 /// A timeline without what tells how it ends: comments and expectations.
-fn untold(text: &str) -> String {
+#[must_use]
+pub fn untold(text: &str) -> String {
     let text = fencelab::timeline::parse(text).plain_text();
     let lines = text.lines().filter(|line| !line.trim_start().starts_with("expect ")).map(|line| {
         let mut is_quoted = false;

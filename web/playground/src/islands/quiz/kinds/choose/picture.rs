@@ -2,6 +2,7 @@
 
 use super::deciding;
 use crate::{
+    islands::quiz::kinds::props::QuestionProps,
     surface::{static_view, viewport::use_view},
     ui::translatable::translatable,
 };
@@ -12,7 +13,7 @@ use fencelab::{
 };
 use fencelab_diagram::{
     controls::Slider,
-    layout::{Axis, FigureAxis, Layout},
+    layout::{Axis, Layout},
     paint::{self, Canvas, shape::Shape},
     story::{Reveal, Story},
     svg::markup,
@@ -88,18 +89,26 @@ pub fn question_svg(text: &str, lang: Lang) -> String {
 /// The properties of a prediction's picture.
 #[derive(PartialEq, Properties)]
 pub struct GuessProps {
+    pub question: QuestionProps,
     pub asked: Rc<QuestionPicture>,
-    pub axis: FigureAxis,
-    pub lang: Lang,
 }
 
 /// The picture of a prediction. It has the axis and the width of the figure that goes on from it.
 #[component]
-pub fn GuessPicture(GuessProps { asked, axis, lang }: &GuessProps) -> Html {
+pub fn GuessPicture(GuessProps { question: props, asked }: &GuessProps) -> Html {
+    let axis = use_memo(props.question().id.clone(), |_| {
+        props.quiz.host.axis(asked.story.parsed.text(), props.question().names())
+    });
     let place = use_node_ref();
     let layout = axis.layout(&asked.story, use_view(&place, WIDTH).width).without_track();
     let slider = Slider::default();
-    let canvas = Canvas::new(&asked.story, &slider, &layout, *lang, Reveal::Before(asked.deciding));
+    let canvas = Canvas::new(
+        &asked.story,
+        &slider,
+        &layout,
+        props.quiz.lang,
+        Reveal::Before(asked.deciding),
+    );
     translatable(
         html! { <div class="fl-guess-picture" ref={place}>{ static_view(&paint::question(&canvas)) }</div> },
     )

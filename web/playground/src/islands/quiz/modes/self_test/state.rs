@@ -170,6 +170,7 @@ pub fn is_changed_by(event: &Event, data: &QuizData) -> bool {
 fn was_picked_in(test: &TestForm, topic: &TopicView) -> bool {
     let mut options = topic.stated_by.iter().filter_map(|pick| parts_of_pick(pick));
     options.any(|(question, option)| {
-        test.first_answer(&Area::Browser, question).is_some_and(|given| given == option)
+        let given = test.first_answer(&Area::Browser, question);
+        given.is_some_and(|given| given == option || given.split(' ').any(|id| id == option))
     })
 }

@@ -1,0 +1,122 @@
+//! Makes a whole exercise of a start, a goal and a solution: its kind, the lines that have to stay, and its controls.
+
+use super::{
+    exercise::{Change, ChangeKind},
+    grade::TYPED_STATES_MAX,
+    plan::{derived, explored},
+};
+use crate::{
+    grader::{
+        Objection,
+        orders::{Unproved, asks_for_harm, properties_to_explore, says_holds, unproved},
+        story::Story,
+    },
+    text::Words,
+    timeline::{
+        expect::{final_claims, holds},
+        lines::{Bare, differing},
+    },
+};
+use fencelab::{
+    explore::{Explorer, Options},
+    timeline::ast::FinalClaim,
+    wording::Lang,
+};
+
+/// Why two timelines and a goal make no exercise.
+pub enum SolutionFlaw {
+    /// The start meets the goal.
+    ThereAlready,
+    /// The solution doesn't meet these goals, which are in words.
+    Unmet(Vec<Words>),
+    /// The grader would refuse the solution, with this reason.
+    Refused(Words),
+    /// Not every order of the solution could be tried.
+    TooLarge,
+}
+
+impl Change {
+    /// The exercise in which `start` has to be changed until it meets `goal`, which is `expect` lines.
+    ///
+    /// # Errors
+    /// Unless the start misses the goal, and the solution would count as right.
+    pub fn from_solution(start: &str, goal: &str, solution: &str) -> Result<Self, SolutionFlaw> {
+        if holds(start, goal) == Ok(true) {
+            return Err(SolutionFlaw::ThereAlready);
+        }
+
+        let claims = final_claims(start, goal);
+        let story = Story::of_text(start);
+        let kind = if claims.iter().any(asks_for_harm) {
+            ChangeKind::Break
+        } else if !says_holds(&claims) && Story::of_text(solution).is_retimed(&story) {
+            ChangeKind::Place
+        } else {
+            ChangeKind::Fix
+        };
+        let change = Self {
+            kind,
+            timeline: start.to_owned(),
+            goal: goal.to_owned(),
+            keep: lines_to_keep(&story, solution, &claims),
+            solution: solution.to_owned(),
+            ..Self::default()
+        };
+        change.check_solution(&claims)?;
+        let controls = explored(&change, derived(start, solution), TYPED_STATES_MAX);
+        Ok(Self { controls, ..change })
+    }
+
+    /// Whether the goal is about every order, and not only about one run.
+    #[must_use]
+    pub fn is_about_every_order(&self) -> bool {
+        properties_to_explore(&final_claims(&self.timeline, &self.goal)).next().is_some()
+    }
+
+    fn check_solution(&self, claims: &[FinalClaim]) -> Result<(), SolutionFlaw> {
+        let [zh, en] =
+            [Lang::Zh, Lang::En].map(|lang| self.in_lang(lang).grade(&self.solution, lang));
+        if !en.is_met() {
+            let unmet = zh.goals.into_iter().zip(en.goals).filter(|(_, en)| !en.is_met);
+            let texts = unmet.map(|(zh, en)| Words { zh: zh.text, en: en.text });
+            return Err(SolutionFlaw::Unmet(texts.collect()));
+        }
+        if let Some((zh, en)) = zh.objection.zip(en.objection) {
+            let reason = Words { zh: zh.message(Lang::Zh), en: en.message(Lang::En) };
+            return Err(SolutionFlaw::Refused(reason));
+        }
+
+        // The grader gives a reader's text the benefit of the doubt, but a solution has to be proved.
+        let options = Options { states_max: TYPED_STATES_MAX, ..Options::default() };
+        match unproved(&self.solution, claims, Explorer::new(options)) {
+            None => Ok(()),
+            Some(Unproved::Stopped(..)) => Err(SolutionFlaw::TooLarge),
+            Some(Unproved::Happens(harm)) => Err(SolutionFlaw::Refused(Words::of(|lang| {
+                Objection::in_another_order(harm, lang).message(lang)
+            }))),
+        }
+    }
+}
+
+/// Of the lines that the solution leaves alone, those that the task is about.
+///
+/// - To break a design, a reader may try any story, but has to keep the locks and the stores.
+/// - To repair a story for every order, a reader may try any design, but has to keep the steps.
+/// - Any other goal could be met by telling another story, so all of these lines stay.
+fn lines_to_keep(start: &Story, solution: &str, claims: &[FinalClaim]) -> Vec<String> {
+    let is_step =
+        |line: &Bare| start.parsed.timeline.lines.iter().any(|step| step.number == line.number);
+    let has_to_stay = |line: &&Bare| {
+        if claims.iter().any(asks_for_harm) {
+            !is_step(line)
+        } else if properties_to_explore(claims).next().is_some() {
+            is_step(line)
+        } else {
+            true
+        }
+    };
+
+    let [changed, _] = differing(start.parsed.text(), solution);
+    let kept = start.lines.iter().filter(has_to_stay).map(|line| line.text.clone());
+    kept.filter(|text| !changed.iter().any(|line| line.begins(text))).collect()
+}

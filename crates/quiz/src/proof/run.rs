@@ -1,0 +1,177 @@
+//! Proves the keys that one run decides: which options of a prediction are right, and that an exercise can be solved.
+
+use super::{
+    claim::Proof,
+    prover::{Prover, first_diagnostic},
+    verdict::{Flaw, Spot},
+};
+use fencelab::{
+    pick,
+    program::Document,
+    timeline::parse,
+    wording::{self, Lang},
+};
+use fencelab_lesson::{
+    Words, bilingual, holds,
+    question::{Change, SolutionFlaw, TYPED_STATES_MAX},
+};
+
+/// Why an exercise is refused, and in which of its timelines.
+pub enum ExerciseFlaw {
+    Start(Flaw),
+    Solution(Flaw),
+}
+
+impl Prover<'_> {
+    /// Checks that a text is a timeline without warnings, is small enough, and meets its own expectations.
+    pub(crate) fn check_timeline(&mut self, text: &str) -> Result<(), Flaw> {
+        self.check_text(&Proof { text: text.to_owned(), ..Proof::default() })?;
+        let document = Document::parse(text);
+        if !document.is_program && !document.parsed.timeline.lines.is_empty() {
+            return Ok(());
+        }
+        Err(Flaw::unreadable(
+            Spot::Whole,
+            bilingual!(
+                zh: "这里要写一条时间线，每行一步，例如`0s A acquire`，不能是程序",
+                en: "this has to be a timeline with a line for each step, such as `0s A acquire`, and no program",
+            ),
+        ))
+    }
+
+    /// The exercise whose goals are the `expect` lines of its start, and what was proved about it.
+    pub(crate) fn prove_exercise(
+        &mut self,
+        start: &str,
+        solution: &str,
+    ) -> Result<(Change, Words), ExerciseFlaw> {
+        let in_start = |message| ExerciseFlaw::Start(Flaw::unreadable(Spot::Whole, message));
+        let (story, goal) = split_goal(start);
+        self.check_timeline(&story).map_err(ExerciseFlaw::Start)?;
+        // A goal with a warning, such as a misspelt row, may be missed for the wrong reason.
+        if let Some(flaw) = first_diagnostic(&Document::parse(start)) {
+            return Err(ExerciseFlaw::Start(flaw));
+        }
+        if goal.is_empty() {
+            return Err(in_start(bilingual!(
+                zh: "这道题没有目标：请在这条时间线里写上它还做不到的`expect`行，例如`expect acknowledged-write-lost violated`",
+                en: "this exercise has no goal: add `expect` lines that this timeline doesn't meet yet, such as `expect acknowledged-write-lost violated`",
+            )));
+        }
+        self.check_timeline(solution).map_err(ExerciseFlaw::Solution)?;
+
+        let (solved, _) = split_goal(solution);
+        let [story, solved] = [story, solved].map(|text| format!("{}\n", text.trim()));
+        let change = Change::from_solution(&story, &goal, &solved).map_err(|flaw| {
+            self.has_hit_limit |= matches!(flaw, SolutionFlaw::TooLarge);
+            explained(flaw)
+        })?;
+        let sentence = sentence_of_exercise(&change);
+        Ok((change, sentence))
+    }
+}
+
+/// Checks that an option is marked as right if, and only if, the run meets its `expect` lines.
+pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<(), Flaw> {
+    let is_met =
+        holds(timeline, expects).map_err(|error| Flaw::unreadable(Spot::Whole, error.message))?;
+    let message = match (is_right, is_met) {
+        (true, true) | (false, false) => return Ok(()),
+        (true, false) => {
+            let Words { zh, en } = Words::of(|lang| what_happens(timeline, expects, lang));
+            bilingual!(
+                zh: "这个选项标了`[x]`，运行结果却不是这样：请改答案，或者改时间线。{zh}",
+                en: "this option has an `[x]`, but the run doesn't meet its expectation: change the key or the timeline. {en}",
+            )
+        }
+        (false, true) => bilingual!(
+            zh: "运行结果符合这个选项的预期，它却没有标`[x]`：请标上，或者改它的预期",
+            en: "the run meets this option's expectation, but it has no `[x]`: mark it, or change what it expects",
+        ),
+    };
+    Err(Flaw::unproved(Spot::Whole, message))
+}
+
+pub fn sentence_of_prediction() -> Words {
+    bilingual!(
+        zh: "答案的依据：这一次运行正好符合标了[x]的选项，不符合别的选项。",
+        en: "proof of the key: this one run meets the options with [x], and no others.",
+    )
+}
+
+/// Says how the run misses the first of these `expect` lines that it doesn't meet.
+fn what_happens(timeline: &str, expects: &str, lang: Lang) -> String {
+    let timeline = parse(&format!("{timeline}\n{expects}")).timeline;
+    let results = fencelab::run(&timeline).expectations;
+    let unmet = results.iter().find(|result| !result.passed);
+    unmet.map(|unmet| wording::expectation(unmet, &timeline.cast, lang)).unwrap_or_default()
+}
+
+/// A timeline with empty lines in place of its `expect` lines, and those lines.
+fn split_goal(text: &str) -> (String, String) {
+    let expects = parse(text).timeline.expects;
+    let mut story = String::new();
+    let mut goal = String::new();
+    for (number, line) in (0..).zip(text.lines()) {
+        if expects.iter().any(|expect| expect.number == number) {
+            goal.extend([line, "\n"]);
+        } else {
+            story += line;
+        }
+        story.push('\n');
+    }
+    (story, goal)
+}
+
+fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
+    let unproved = |message| Flaw::unproved(Spot::Whole, message);
+    match flaw {
+        SolutionFlaw::ThereAlready => ExerciseFlaw::Start(unproved(bilingual!(
+            zh: "这条时间线已经达到了目标，读者无事可做：请改时间线，或者改`expect`行",
+            en: "this timeline meets its goals already, so there's nothing to do: change it, or its `expect` lines",
+        ))),
+        SolutionFlaw::Unmet(goals) => {
+            let Words { zh, en } = Words::of(|lang| {
+                let texts: Vec<_> = goals.iter().map(|goal| goal.in_lang(lang)).collect();
+                texts.join(pick!(lang, zh: "；", en: "; "))
+            });
+            ExerciseFlaw::Solution(unproved(bilingual!(
+                zh: "这个解法没有达到目标：{zh}",
+                en: "this solution doesn't meet the goal: {en}",
+            )))
+        }
+        SolutionFlaw::Refused(Words { zh, en }) => ExerciseFlaw::Solution(unproved(bilingual!(
+            zh: "这个解法不算数。{zh}",
+            en: "this solution doesn't count. {en}",
+        ))),
+        SolutionFlaw::TooLarge => ExerciseFlaw::Solution(Flaw::unreadable(
+            Spot::Whole,
+            bilingual!(
+                zh: "`holds`要在每种顺序下都成立，可是顺序太多，没能试完（最多{TYPED_STATES_MAX}个状态）：请减少客户端或步骤",
+                en: "`holds` is about every order, and the search stopped before it had tried them all (at most {TYPED_STATES_MAX} states): use fewer clients or steps",
+            ),
+        )),
+    }
+}
+
+fn sentence_of_exercise(change: &Change) -> Words {
+    let Words { zh: orders_zh, en: orders_en } = if change.is_about_every_order() {
+        bilingual!(zh: "在每种顺序下都", en: "in every order")
+    } else {
+        bilingual!(zh: "在它的那次运行里", en: "in its run")
+    };
+    let Words { zh, en } = if change.controls.is_empty() {
+        bilingual!(
+            zh: "读者只能手写，因为解法改的不只是一个时间或一个存储的条件。",
+            en: "Readers have to type, since the solution changes more than one time, or one store's rule.",
+        )
+    } else if change.controls.is_choice() {
+        bilingual!(zh: "读者可以选存储的条件，也可以手写。", en: "Readers can switch the store's rule, or type.")
+    } else {
+        bilingual!(zh: "读者可以拖动，也可以手写。", en: "Readers can drag, or type.")
+    };
+    bilingual!(
+        zh: "答案的依据：起点达不到目标，解法{orders_zh}达到了。{zh}",
+        en: "proof of the key: the start misses the goal, and the solution meets it {orders_en}. {en}",
+    )
+}
