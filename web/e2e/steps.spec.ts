@@ -85,7 +85,7 @@ test("on a phone, a step and its picture are in view together, and nothing moves
 
   await figure.locator(".fl-foot").evaluate((foot) => foot.scrollIntoView({ block: "end" }));
   await press(figure, "下一步");
-  await expect(figure.locator("[data-shown]")).toContainText("B来得晚");
+  await expect(figure.locator("[data-shown]")).toContainText("B就拿到了锁");
   for (const part of [".fl-svg", "[data-shown]"]) await expect(figure.locator(part)).toBeInViewport({ ratio: 0.99 });
   expect((await figure.boundingBox())?.height).toBe(height);
 });
