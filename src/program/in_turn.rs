@@ -3,6 +3,7 @@
 use super::{
     code::{Instruction, Op, Program, Reply, Worker},
     running::{LockView, RunningWorker, acquisition, action},
+    stand_in::{self, CHECK, TRY_ACQUIRE},
 };
 use crate::{
     ids::LockId,
@@ -122,8 +123,10 @@ impl<'p> Turns<'p> {
         let name = timeline::spell_name(&worker.name);
         match instruction {
             Instruction::Check { lock, .. } => {
-                running.check(self.runner.client(worker.client), *lock, self.locks());
-                self.expect_holder(*lock, &format!("{name} check"));
+                let client = self.runner.client(worker.client);
+                let reply = self.locks().check(client, *lock);
+                running.check(client, *lock, self.locks());
+                self.expect_holder(*lock, &stand_in::comment(&worker.name, CHECK, reply));
             }
             Instruction::Wait { text, length, .. } => {
                 self.lines += &format!("# {} {name} {text}\n", self.due);
@@ -135,7 +138,8 @@ impl<'p> Turns<'p> {
                 if let Some((_, lock)) = acquisition(op, self.timeline)
                     && running.turn_away(&worker.ops, self.timeline, self.locks(), Reply::Denied)
                 {
-                    self.expect_holder(lock, &format!("{name} try acquire: denied"));
+                    let comment = stand_in::comment(&worker.name, TRY_ACQUIRE, Reply::Denied);
+                    self.expect_holder(lock, &comment);
                     return true;
                 }
                 return self.run_statement(op, &format!("{name} {text}"), running);

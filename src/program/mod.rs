@@ -28,6 +28,7 @@ mod pitfalls;
 mod positions;
 mod punctuation;
 mod running;
+pub(crate) mod stand_in;
 mod statement;
 mod unroll;
 
@@ -41,3 +42,5 @@ pub(crate) use paths::{AfterStatement, reachable_after};
 pub use pitfalls::timeline_pitfalls;
 pub use positions::Position;
 pub(crate) use running::{LockView, RunningWorker};
+#[doc(hidden)]
+pub use stand_in::StandIn;

@@ -64,9 +64,7 @@ impl RunningWorker {
 
     /// Runs a `check`.
     pub(crate) fn check(&mut self, client: &Client, lock: LockId, locks: LockView) {
-        let grant = client.belief(lock).map(|belief| belief.grant);
-        let is_valid = locks.leases.check_grant(locks.now, lock, grant).is_ok();
-        self.reply = Some(if is_valid { Reply::Granted } else { Reply::Denied });
+        self.reply = Some(locks.check(client, lock));
         self.at += 1;
     }
 
@@ -113,6 +111,13 @@ impl RunningWorker {
 }
 
 impl LockView<'_> {
+    /// The answer to this client's `check`.
+    pub(crate) fn check(self, client: &Client, lock: LockId) -> Reply {
+        let grant = client.belief(lock).map(|belief| belief.grant);
+        let is_valid = self.leases.check_grant(self.now, lock, grant).is_ok();
+        if is_valid { Reply::Granted } else { Reply::Denied }
+    }
+
     /// The line that stands in a timeline for a `check`, or for a `try acquire` that is turned away. `at` is its time there.
     pub(crate) fn expect_holder(self, lock: LockId, at: Ms, cast: &Cast) -> String {
         let name = spell_name(cast.lock(lock).raw());

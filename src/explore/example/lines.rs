@@ -11,7 +11,10 @@ use crate::{
         transition::{Rank, Transition},
     },
     ids::{ClientId, KeyId, LockId},
-    program::{LockView, Op, Reply},
+    program::{
+        LockView, Op, Reply,
+        stand_in::{self, CHECK, TRY_ACQUIRE},
+    },
     sim::{EventKind, Task},
     time::Ms,
     timeline::{
@@ -351,18 +354,19 @@ impl Writer<'_> {
             return (!actor.sleeps).then(|| format!("# {at} {name} wait {length}"));
         }
         let (lock, request) = match op {
-            Op::Check(lock) => (lock, "check"),
-            Op::Try(_) => (step?.acquires()?, "try acquire"),
+            Op::Check(lock) => (lock, CHECK),
+            Op::Try(_) => (step?.acquires()?, TRY_ACQUIRE),
             _ => (step?.acquires()?, "acquire"),
-        };
-        let answer = match op {
-            _ if transition.made.loses_answer => ": reply lost",
-            Op::Check(_) => "",
-            _ => ": denied",
         };
         let locks =
             LockView { leases: &world.service(&transition.before).part.leases, now: Ms::ZERO };
-        Some(format!("{}  # {name} {request}{answer}", locks.expect_holder(lock, at, cast)))
+        let reply = match op {
+            _ if transition.made.loses_answer => Reply::Unanswered,
+            Op::Check(_) => locks.check(&actor.client.machine, lock),
+            _ => Reply::Denied,
+        };
+        let comment = stand_in::comment(name, request, reply);
+        Some(format!("{}  # {comment}", locks.expect_holder(lock, at, cast)))
     }
 
     /// A request that is denied is no move. Clients that wait in vain make theirs at the end.

@@ -71,7 +71,7 @@ fn a_worker_goes_by_its_answers() {
         ),
         (
             "lock L\nworker A:\n acquire\n repeat 3:\n  check\n  if denied: break\n  work 20s",
-            "0s A acquire; expect L holder = A at 1s # A check; 2s A work 20s; expect L free at 23s # A check",
+            "0s A acquire; expect L holder = A at 1s # A check: granted; 2s A work 20s; expect L free at 23s # A check: denied",
         ),
         (
             "lock L queue\nworker A, B:\n try acquire\n if denied: mint",

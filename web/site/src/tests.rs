@@ -8,6 +8,7 @@ mod copies;
 mod covered;
 mod embeds;
 mod fixes;
+mod labels;
 mod manual;
 mod markdown;
 mod memory;

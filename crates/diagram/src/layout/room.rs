@@ -29,6 +29,17 @@ impl Area {
         Self::new(x, y, reach, reach)
     }
 
+    /// Small boxes that cover the line between two points.
+    pub fn along_line((x1, y1): (f64, f64), (x2, y2): (f64, f64)) -> impl Iterator<Item = Self> {
+        const PIECES: u8 = 12;
+        let (across, along) = ((x2 - x1) / f64::from(PIECES), (y2 - y1) / f64::from(PIECES));
+        (0..PIECES).map(move |piece| {
+            let middle = f64::from(piece) + 0.5;
+            let (x, y) = (x1 + across * middle, y1 + along * middle);
+            Self::new(x, y, across.abs() / 2.0 + 1.0, along.abs() / 2.0)
+        })
+    }
+
     fn meets(&self, other: &Self) -> bool {
         (self.x - other.x).abs() < self.across + other.across
             && (self.y - other.y).abs() < self.along + other.along

@@ -72,6 +72,8 @@ pub struct Canvas<'a> {
     pub room: Room,
     /// Those of words alone. A note or the name of a fault may lie across an arrow, but not across these.
     word_room: Room,
+    /// The letters of labels, without the gaps around them. No pointer may pass through these.
+    letter_room: Room,
 }
 
 impl<'a> Canvas<'a> {
@@ -98,11 +100,12 @@ impl<'a> Canvas<'a> {
             step_numbers: &[],
             controls: None,
             track_end: layout.end,
-            drawn: Drawn::new(&story.run, layout, reveal),
+            drawn: Drawn::new(story, layout, reveal),
             tanks: water::tanks(story, layout, reveal),
             unsaid: Cell::new(0),
             room: Room::default(),
             word_room: Room::default(),
+            letter_room: Room::default(),
         }
     }
 }

@@ -32,7 +32,7 @@ use fencelab::{
     Headline, Run,
     edit::drag::{Handle, HandleKind, handles},
     ids::Cast,
-    program::Document,
+    program::{Document, StandIn},
     run,
     sim::{Event, EventId, EventKind},
     time::Ms,
@@ -59,6 +59,8 @@ pub struct Story {
     other_text: Option<Parsed>,
     /// The run.
     pub run: Run,
+    /// A program's requests that the run has no event for, such as its checks.
+    pub stand_ins: Vec<Event>,
     /// What to tell first about the run.
     pub headline: Headline,
     /// The drag handles.
@@ -104,8 +106,11 @@ impl Story {
                 names.retain(|(old, _)| old.trim_matches('"') != text);
             }
         }
+        // Their lines have the workers' own names.
+        let stand_ins = StandIn::all(&parsed);
         rename(&mut parsed.timeline.cast, &names);
         let mut story = Self::of(Rc::new(parsed));
+        story.stand_ins = StandIn::events(&stand_ins, &story.run);
         story.draws_tokens = has_tokens(story.timeline());
         story.given_names = names.iter().map(|(_, given)| given.clone()).collect();
         story
@@ -135,6 +140,7 @@ impl Story {
             if other_text.is_some() { Vec::new() } else { handles(&parsed.timeline, &run) };
         let (stops, headline) = (stops(&run, &handles), Headline::of(&parsed, &run));
         Self {
+            stand_ins: StandIn::events(&StandIn::all(&parsed), &run),
             parsed,
             other_text,
             run,

@@ -1,5 +1,6 @@
 //! Tests that follow a text through several stages.
 
+mod checks_and_delays;
 mod figure;
 mod named_controls;
 mod picked_controls;

@@ -14,6 +14,8 @@ use crate::{
 
 /// Half the height of a line of words.
 pub const HALF: f64 = 7.5;
+/// Half the height of its letters.
+const LETTERS: f64 = 6.0;
 /// The gap between words and the line that they stand beside.
 const BESIDE: f64 = 6.0;
 /// The gap between two labels in a line. With less, they read as one.
@@ -37,7 +39,7 @@ pub fn before(
     place: (f64, f64),
     heights: &[f64],
 ) -> Option<Label> {
-    let found = first_free(canvas, &canvas.room, texts, place, heights);
+    let found = first_free(canvas, &canvas.room, texts, place, heights, &|_| true);
     write_or_count(canvas, found, texts, place.0)
 }
 
@@ -48,9 +50,21 @@ pub fn vital(
     place: (f64, f64),
     heights: &[f64],
 ) -> Option<Label> {
-    let found = first_free(canvas, &canvas.room, texts, place, heights)
-        .or_else(|| first_free(canvas, &canvas.word_room, texts, place, heights));
+    let found = first_free(canvas, &canvas.room, texts, place, heights, &|_| true)
+        .or_else(|| first_free(canvas, &canvas.word_room, texts, place, heights, &|_| true));
     write_or_count(canvas, found, texts, place.0)
+}
+
+/// Like [`before`], but only in a place that `suits`. Finding none isn't counted, so that the caller can try again.
+pub fn suitable(
+    canvas: &Canvas,
+    texts: &[String],
+    place: (f64, f64),
+    heights: &[f64],
+    suits: &dyn Fn(&Area) -> bool,
+) -> Option<Label> {
+    let (words, area) = first_free(canvas, &canvas.room, texts, place, heights, suits)?;
+    Some(write(canvas, words, area))
 }
 
 fn write_or_count(
@@ -71,19 +85,19 @@ fn first_free<'t>(
     texts: &'t [String],
     (x, next): (f64, f64),
     heights: &[f64],
+    suits: &dyn Fn(&Area) -> bool,
 ) -> Option<(&'t str, Area)> {
     // Words about something out of view would seem to be about something else.
     if !is_in_view(canvas, x) {
         return None;
     }
+    let free = |wanted| free(canvas, room, wanted).filter(suits);
     for words in texts {
         let half = text_width(words, TEXT) / 2.0;
         let beside = [half + BESIDE, -half - BESIDE, -half - 3.0 * BESIDE];
         for &y in heights {
             let mut shifts = shifts_over(half, next - x).into_iter().chain(beside);
-            if let Some(area) =
-                shifts.find_map(|shift| free(canvas, room, Area::new(x + shift, y, half, HALF)))
-            {
+            if let Some(area) = shifts.find_map(|shift| free(Area::new(x + shift, y, half, HALF))) {
                 return Some((words, area));
             }
         }
@@ -93,18 +107,25 @@ fn first_free<'t>(
     texts.iter().find_map(|words| {
         let half = text_width(words, TEXT) / 2.0;
         let mut areas = heights.iter().map(|y| Area::new(x + half + 3.0 * BESIDE, *y, half, HALF));
-        Some((words.as_str(), areas.find_map(|area| free(canvas, room, area))?))
+        Some((words.as_str(), areas.find_map(free)?))
     })
 }
 
-/// Like [`before`], but only right over `x`, at one height, and less than half way to `next`.
-pub fn over(canvas: &Canvas, texts: &[String], (x, next): (f64, f64), y: f64) -> Option<Label> {
+/// Like [`suitable`], but only right over `x`, at one height, and less than half way to `next`.
+pub fn over(
+    canvas: &Canvas,
+    texts: &[String],
+    (x, next): (f64, f64),
+    y: f64,
+    suits: &dyn Fn(&Area) -> bool,
+) -> Option<Label> {
     texts.iter().filter(|_| is_in_view(canvas, x)).find_map(|words| {
         let half = text_width(words, TEXT) / 2.0;
         let shifts = shifts_over(half, next - x).into_iter();
         let mut modest = shifts.filter(|shift| shift + half < (next - x) / 2.0);
-        let area = modest
-            .find_map(|shift| free(canvas, &canvas.room, Area::new(x + shift, y, half, HALF)))?;
+        let area = modest.find_map(|shift| {
+            free(canvas, &canvas.room, Area::new(x + shift, y, half, HALF)).filter(suits)
+        })?;
         Some(write(canvas, words, area))
     })
 }
@@ -138,6 +159,7 @@ fn write(canvas: &Canvas, words: &str, area: Area) -> Label {
     let spaced = Area { across: area.across + APART, ..area };
     canvas.room.take(spaced);
     canvas.word_room.take(spaced);
+    canvas.letter_room.take(Area { along: LETTERS, ..area });
     let text = text(area.x, area.y + 4.0).word("text-anchor", "middle").says(words.to_owned());
     Label { text, area }
 }
@@ -151,7 +173,9 @@ pub fn within(
 ) -> Option<Shape> {
     let from = from.max(canvas.layout.first_seen() + BESIDE);
     texts.iter().find_map(|words| {
-        let x = canvas.room.fit(from, until, y, text_width(words, TEXT))?;
+        let width = text_width(words, TEXT);
+        let x = canvas.room.fit(from, until, y, width)?;
+        canvas.letter_room.take(Area::new(x + width / 2.0, y, width / 2.0, LETTERS));
         Some(text(x, y + 4.0).says(words.clone()))
     })
 }

@@ -4,4 +4,5 @@ pub mod attempt;
 mod cuts;
 pub mod label;
 pub mod line_results;
+pub mod pointer;
 pub mod words;

@@ -28,6 +28,13 @@ pub fn unused_lease(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "没用完的租约", en: "unused lease")]
 }
 
+pub fn lock_delay(length: &str, lang: Lang) -> Vec<String> {
+    vec![
+        say!(lang, zh: "锁延迟{length}", en: "lock delay {length}"),
+        say!(lang, zh: "锁延迟", en: "lock delay"),
+    ]
+}
+
 pub fn results_are_open(lang: Lang) -> String {
     say!(lang, zh: "（最后几步的结果没有画出来。）", en: "(The results of the last steps aren't shown.)")
 }
@@ -370,7 +377,8 @@ pub fn harm(property: Property, who: Option<String>, lang: Lang) -> Option<(Vec<
         }
         Property::Oversold => (say!(lang, zh: "减成了负数", en: "below zero"), Impact::Harm),
         Property::PartialEffect => {
-            (say!(lang, zh: "任务只做了一半", en: "task half done"), Impact::Harm)
+            let long = say!(lang, zh: "任务只做了一半", en: "task half done");
+            return Some((vec![long, say!(lang, zh: "做了一半", en: "partial")], Impact::Harm));
         }
         Property::JobRanTwice => {
             (say!(lang, zh: "任务重复执行", en: "job runs twice"), Impact::Harm)
@@ -422,5 +430,5 @@ pub fn why_not_higher(lock: &LockSpec, lang: Lang) -> Option<String> {
 }
 
 pub fn goal_missed(lang: Lang) -> Vec<String> {
-    vec![say!(lang, zh: "这里出错了", en: "goes wrong here")]
+    vec![say!(lang, zh: "这里出错了", en: "goes wrong here"), say!(lang, zh: "出错", en: "wrong")]
 }

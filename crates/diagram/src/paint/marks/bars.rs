@@ -1,6 +1,6 @@
 //! Draws what lasts: the holder of each lock, each client's lease, pauses and jobs, and each row's values.
 
-use super::{drawn::ValueSpan, harm, overlap};
+use super::{drawn::ValueSpan, harm, lock_delay, overlap};
 use crate::{
     layout::{
         TEXT,
@@ -37,6 +37,7 @@ pub fn view(canvas: &Canvas) -> Shape {
         .with(overlap::view(canvas))
         .with(group().with_all(unused_leases(canvas)))
         .with(group().with_all(drawn.leases.iter().filter_map(|span| holder(canvas, span))))
+        .with(group().with_all(lock_delay::bars(canvas)))
         .with(group().with_all(drawn.jobs.iter().filter_map(|span| job(canvas, span))))
         .with(group().with_all(drawn.leases.iter().filter_map(|span| belief(canvas, span))))
         .with(group().with_all(drawn.pauses.iter().filter_map(|span| pause(canvas, span))))
@@ -45,7 +46,7 @@ pub fn view(canvas: &Canvas) -> Shape {
 }
 
 /// The left and the right end of what lasts from one time to another.
-fn ends(canvas: &Canvas, from: Ms, until: Ms) -> (f64, f64) {
+pub(super) fn ends(canvas: &Canvas, from: Ms, until: Ms) -> (f64, f64) {
     let layout = canvas.layout;
     let (left, right) = layout.trimmed(layout.x(from), layout.x(until).min(layout.edge()));
     (left, right.max(left))
@@ -62,7 +63,7 @@ fn bar(
     [body((left, right), (y, height)), text.unwrap_or_else(group)]
 }
 
-fn body((left, right): (f64, f64), (y, height): (f64, f64)) -> Shape {
+pub(super) fn body((left, right): (f64, f64), (y, height): (f64, f64)) -> Shape {
     // Bars that follow each other stay apart.
     let width = (right - left - 1.0).max(2.0);
     rect(left, y - height / 2.0, width, height).px("rx", 5.0)
@@ -105,7 +106,9 @@ fn belief(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
         pause.client == lease.client && pause.from <= lost_at && lost_at < pause.until
     });
     let texts = if is_paused { Vec::new() } else { words::still_believes(canvas.lang) };
-    let label = label::within(canvas, &texts, (left + 4.0, right), y + 13.0);
+    // Without a store, the axis is right below the last client.
+    let label_y = (y + 13.0).min(canvas.layout.axis - label::HALF);
+    let label = label::within(canvas, &texts, (left + 4.0, right), label_y);
     let shape = shape.with(line(left, y, right, y).class("fl-belief"));
     Some(shape.with_all(label.map(|text| text.class("fl-word"))))
 }
@@ -118,7 +121,7 @@ fn pause(canvas: &Canvas, pause: &PauseSpan) -> Option<Shape> {
         lease.client == pause.client
             && is_during
             && lease.believed_until > lease.until
-            && has_expired(canvas, lease)
+            && expiry(canvas, lease).is_some()
     });
     let texts = words::pause(
         pause,
@@ -134,12 +137,14 @@ fn pause(canvas: &Canvas, pause: &PauseSpan) -> Option<Shape> {
     Some(coloured(canvas.cast, Some(pause.client)).class(class).with_all(shapes))
 }
 
-/// A lease can also be revoked, or get lost in a failover.
-fn has_expired(canvas: &Canvas, lease: &LeaseSpan) -> bool {
+/// The event in which a lease expires. A lease can also be released or revoked, or get lost in a failover.
+pub(super) fn expiry<'a>(canvas: &Canvas<'a>, lease: &LeaseSpan) -> Option<&'a Event> {
     let events = &canvas.run.events;
     let later = &events[events.partition_point(|event| event.at < lease.until)..];
-    let mut at_its_end = later.iter().take_while(|event| event.at == lease.until);
-    at_its_end.any(|event| matches!(event.kind, EventKind::LeaseExpired { .. }))
+    later.iter().take_while(|event| event.at == lease.until).find(|event| {
+        matches!(event.kind, EventKind::LeaseExpired { client, lock, .. }
+            if client == lease.client && lock == lease.lock)
+    })
 }
 
 /// Below the line, so that a pause doesn't hide any part of it.

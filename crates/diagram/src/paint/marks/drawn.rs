@@ -3,7 +3,7 @@
 
 use crate::{
     layout::Layout,
-    story::{Lane, Reveal, lane_of},
+    story::{Lane, Reveal, Story, lane_of},
 };
 use fencelab::{
     Run,
@@ -17,6 +17,8 @@ use fencelab::{
 /// The parts of a run to draw, each kind sorted by time.
 pub struct Drawn<'a> {
     pub events: Vec<&'a Event>,
+    /// The events, and among them a program's requests that the run has no event for.
+    pub steps: Vec<&'a Event>,
     pub leases: Vec<LeaseSpan>,
     pub pauses: Vec<&'a PauseSpan>,
     pub jobs: Vec<&'a JobSpan>,
@@ -38,7 +40,8 @@ pub struct ValueSpan {
 }
 
 impl<'a> Drawn<'a> {
-    pub fn new(run: &'a Run, layout: &Layout, reveal: Reveal) -> Self {
+    pub fn new(story: &'a Story, layout: &Layout, reveal: Reveal) -> Self {
+        let run = &story.run;
         let is_seen = |from, until| layout.is_seen(layout.x(from), layout.x(until));
         let has = |lane| layout.find(lane).is_some();
         let most = layout.view.most();
@@ -46,6 +49,17 @@ impl<'a> Drawn<'a> {
         let events = run.events.iter().filter(|event| {
             is_seen(event.at, event.at) && reveal.shows(event.id) && has(lane_of(&event.kind))
         });
+        let events = some(events, most, &mut is_part);
+
+        let mut steps = events.clone();
+        let stand_ins = story.stand_ins.iter().filter(|event| {
+            let is_ahead = matches!(reveal, Reveal::SoFar(frame) if frame.now < event.at);
+            is_seen(event.at, event.at) && reveal.shows(event.id) && !is_ahead
+        });
+        for event in stand_ins.take(most) {
+            steps.insert(steps.partition_point(|step| step.at <= event.at), event);
+        }
+
         let mut before = None;
         let leases = leases(run, reveal).into_iter().filter(|lease| {
             let is_hidden = before.replace(*lease).is_some_and(|before| lies_upon(&before, lease));
@@ -62,7 +76,8 @@ impl<'a> Drawn<'a> {
         let values = values(run, layout, reveal).into_iter();
         let values = values.filter(|value| is_seen(value.from, value.until));
         Self {
-            events: some(events, most, &mut is_part),
+            events,
+            steps,
             leases: some(leases, most, &mut is_part),
             pauses: some(pauses, most, &mut is_part),
             jobs: some(jobs, most, &mut is_part),

@@ -1,10 +1,10 @@
 //! Says what happens where it happens: a dot and a word for each step of a worker, a stroke and a word for each fault.
 
-use super::requests::segment;
+use super::requests::{SLANTED_MAX, segment, take_room};
 use crate::{
     layout::{
         TEXT, names,
-        room::Area,
+        room::{Area, Room},
         strips::{BAR, FAULT_ROW},
         text_width,
     },
@@ -13,6 +13,7 @@ use crate::{
         labels::{
             attempt::{self, Attempt, Reply},
             label::{self, Label},
+            pointer::Pointer,
             words,
         },
         shape::{Shape, circle, group, line},
@@ -20,10 +21,13 @@ use crate::{
     story::{Lane, lane_of},
 };
 use fencelab::{
-    ids::RowId,
+    ids::{ClientId, RowId},
     sim::{Event, EventKind, PauseSpan, Place},
     time::Ms,
 };
+
+/// How far the middle of a label is from its client's line.
+const BESIDE_LINE: f64 = 19.0;
 
 /// The lane in which a deed is told: its worker's, unless a lock or a store does it by itself.
 fn lane(event: &Event, attempt: Attempt) -> Lane {
@@ -45,7 +49,7 @@ fn begins(canvas: &Canvas, event: &Event) -> Ms {
 /// The dots and strokes.
 pub fn dots(canvas: &Canvas) -> Shape {
     let slow = canvas.drawn.events.iter().filter_map(|event| slow_message(canvas, event));
-    let dots = canvas.drawn.events.iter().filter_map(|event| dot(canvas, event));
+    let dots = canvas.drawn.steps.iter().filter_map(|event| dot(canvas, event));
     group().with(group().with_all(slow)).with(group().with_all(dots))
 }
 
@@ -99,6 +103,7 @@ fn slow_message(canvas: &Canvas, event: &Event) -> Option<Shape> {
         }
         _ => return None,
     };
+    take_room(canvas, from, to, canvas.drawn.events.len() > 4 * SLANTED_MAX);
     Some(coloured(canvas.cast, Some(client)).class("fl-ask").with(segment(layout, from, to)))
 }
 
@@ -135,7 +140,7 @@ pub fn words(canvas: &Canvas) -> Shape {
     let mut captions: Vec<Caption> = Vec::new();
     // The place in `captions` of each lane's latest.
     let mut latest: Vec<(Lane, usize)> = Vec::new();
-    for &event in &canvas.drawn.events {
+    for &event in &canvas.drawn.steps {
         let Some((attempt, reply)) = attempt::of(canvas, event) else { continue };
         let lane = lane(event, attempt);
         let before = latest.iter_mut().find(|(other, _)| *other == lane).map(|(_, place)| place);
@@ -187,9 +192,27 @@ pub fn words(canvas: &Canvas) -> Shape {
     }
     let in_turn = (0..=3)
         .flat_map(|turn| captions.iter().filter(move |caption| urgency(caption.attempt) == turn));
-    let (texts, pointers): (Vec<_>, Vec<_>) =
-        in_turn.filter_map(|caption| write(canvas, caption)).unzip();
-    group().with(group().with_all(pointers.into_iter().flatten())).with_all(texts)
+    let pointer_room = Room::default();
+    let written: Vec<Written> =
+        in_turn.filter_map(|caption| write(canvas, caption, &pointer_room)).collect();
+    let pointers = written.iter().filter_map(|written| clear_pointers(canvas, written));
+    group()
+        .with(group().with_all(pointers))
+        .with_all(written.into_iter().map(|written| written.words))
+}
+
+/// A caption in its place.
+struct Written {
+    words: Shape,
+    client: Option<ClientId>,
+    pointers: Vec<Pointer>,
+}
+
+/// In a crowd, a label may have had to stand in a pointer's way. The label matters more, so that pointer is left out.
+fn clear_pointers(canvas: &Canvas, written: &Written) -> Option<Shape> {
+    let clear = written.pointers.iter().filter(|pointer| pointer.is_clear(canvas));
+    let lines: Vec<Shape> = clear.map(|pointer| pointer.view()).collect();
+    (!lines.is_empty()).then(|| coloured(canvas.cast, written.client).with_all(lines))
 }
 
 struct Caption<'a> {
@@ -230,9 +253,9 @@ fn store_to_name(canvas: &Canvas, event: &Event, attempt: Attempt) -> Option<Str
     Some(names::name(canvas.cast, lane, canvas.lang))
 }
 
-/// The words of a caption, and pointers to them if they need any.
-fn write(canvas: &Canvas, caption: &Caption) -> Option<(Shape, Option<Shape>)> {
-    let Caption { event, attempt, reply, previous, next, count, last_at } = *caption;
+/// The words of a caption, and pointers to them if they need any. `pointer_room` has the pointers so far.
+fn write(canvas: &Canvas, caption: &Caption, pointer_room: &Room) -> Option<Written> {
+    let Caption { event, attempt, reply, next, count, .. } = *caption;
     let strip = canvas.layout.strip(lane(event, attempt))?;
     let x = canvas.layout.x(begins(canvas, event));
     let mut texts = words::attempt(event, attempt, reply, canvas.story.timeline(), canvas.lang);
@@ -251,9 +274,10 @@ fn write(canvas: &Canvas, caption: &Caption) -> Option<(Shape, Option<Shape>)> {
             (x - half, (x + 2.0 * half).min(canvas.layout.edge())),
             strip.bottom - 7.0,
         )?;
-        return Some((coloured(canvas.cast, None).with(text.class("fl-word fl-quiet")), None));
+        let words = coloured(canvas.cast, None).with(text.class("fl-word fl-quiet"));
+        return Some(Written { words, client: None, pointers: Vec::new() });
     }
-    let (above, below) = (strip.y - 19.0, strip.y + 19.0);
+    let (above, below) = (strip.y - BESIDE_LINE, strip.y + BESIDE_LINE);
     let (client, mut heights) = match strip.lane {
         Lane::Client(client) if attempt == Attempt::NoReply => (Some(client), vec![below, above]),
         Lane::Client(client) if strip.y - strip.top > 35.0 => {
@@ -276,32 +300,56 @@ fn write(canvas: &Canvas, caption: &Caption) -> Option<(Shape, Option<Shape>)> {
         _ => "fl-word",
     };
     let place = (x, next.map_or(f64::MAX, |at| canvas.layout.x(at)));
+    let pointers_to = |area: &Area| pointers(canvas, caption, client, (x, strip.y), area);
+    let suits = |area: &Area| {
+        area.y + area.along <= canvas.layout.axis
+            && pointer_room.blocker(area).is_none()
+            && pointers_to(area).iter().all(|pointer| pointer.is_clear(canvas))
+    };
     let shape = coloured(canvas.cast, client);
     let (shape, Label { text, area }) = if is_fault(attempt) {
-        (shape.class("fl-cause"), label::vital(canvas, &texts, place, &heights)?)
+        let label = label::suitable(canvas, &texts, place, &heights, &suits)
+            .or_else(|| label::vital(canvas, &texts, place, &heights));
+        (shape.class("fl-cause"), label?)
     } else {
         // A write's arrow says that it's a write. So its value alone, in the right place, is better than more words elsewhere.
         let whole =
             if matches!(attempt, Attempt::Write(_)) { &texts[..texts.len().min(2)] } else { &[] };
-        let over = label::over(canvas, whole, place, heights[0]);
-        (shape, over.or_else(|| label::before(canvas, &texts, place, &heights))?)
+        let label = label::over(canvas, whole, place, heights[0], &suits)
+            .or_else(|| label::suitable(canvas, &texts, place, &heights, &suits))
+            .or_else(|| label::before(canvas, &texts, place, &heights));
+        (shape, label?)
     };
+
+    let pointers = pointers_to(&area);
+    for pointer in &pointers {
+        pointer.take(pointer_room);
+    }
+    Some(Written { words: shape.with(text.class(class)), client, pointers })
+}
+
+/// The pointers that a caption needs if its words are in this area. Its dot is at `(x, y)`.
+fn pointers(
+    canvas: &Canvas,
+    caption: &Caption,
+    client: Option<ClientId>,
+    (x, y): (f64, f64),
+    area: &Area,
+) -> Vec<Pointer> {
+    let Caption { previous, next, count, last_at, .. } = *caption;
     let mut others = [previous, next].into_iter().flatten().map(|at| canvas.layout.x(at));
     // Other words may stand between these and their dot.
-    let is_in_upper_row = area.y < above - 1.0;
+    let is_in_upper_row = area.y < y - BESIDE_LINE - 1.0;
     // Words above a pause's bar would seem to name a step during that pause.
     let is_over_pause = canvas.drawn.pauses.iter().any(|pause| {
         let (left, right) = (canvas.layout.x(pause.from), canvas.layout.x(pause.until));
         Some(pause.client) == client && x <= left && left + 10.0 < area.x && area.x < right
     });
-    let is_near_another = others.any(|other| seems_to_name(&area, other, x));
+    let is_near_another = others.any(|other| seems_to_name(area, other, x));
     let is_ambiguous = is_over_pause || client.is_some() && (is_in_upper_row || is_near_another);
     let last_x = canvas.layout.x(last_at).min(canvas.layout.edge());
     let dots = [(is_ambiguous || count > 1).then_some(x), (count > 1).then_some(last_x)];
-    let lines: Vec<Shape> =
-        dots.into_iter().flatten().map(|x| pointer((x, strip.y), &area)).collect();
-    let pointers = (!lines.is_empty()).then(|| coloured(canvas.cast, client).with_all(lines));
-    Some((shape.with(text.class(class)), pointers))
+    dots.into_iter().flatten().map(|x| Pointer::new((x, y), area)).collect()
 }
 
 /// Whether words about the dot at `own` could be taken for words about the dot at `other`.
@@ -315,18 +363,10 @@ fn seems_to_name(words: &Area, other: f64, own: f64) -> bool {
     (other - own).abs() >= APART && (to_other < to_own || is_between)
 }
 
-/// A hairline from a dot to the nearest part of its words.
-fn pointer((x, y): (f64, f64), words: &Area) -> Shape {
-    let reach = (words.across - 4.0).max(0.0);
-    let side = (words.y - y).signum();
-    let end = (x.clamp(words.x - reach, words.x + reach), words.y - side * (words.along - 1.0));
-    line(x, y + side * 4.0, end.0, end.1).class("fl-pointer")
-}
-
 /// The story of a question, for those who don't see its picture.
 pub fn in_words(canvas: &Canvas) -> String {
     let mut sentences = Vec::new();
-    for &event in &canvas.drawn.events {
+    for &event in &canvas.drawn.steps {
         let is_pause = matches!(event.kind, EventKind::Paused { .. } | EventKind::Crashed { .. });
         let sentence = if canvas.reveal.tells(event.id) || is_pause {
             canvas.story.event_sentence(event, canvas.lang)

@@ -4,6 +4,7 @@ pub mod bars;
 pub mod drawn;
 pub mod events;
 pub mod harm;
+mod lock_delay;
 mod overlap;
 pub mod requests;
 pub mod water;

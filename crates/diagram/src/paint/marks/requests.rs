@@ -1,6 +1,6 @@
 //! Draws requests to stores: an arrow that carries its token to that token's height, and gets through or doesn't.
 
-use super::water::Tank;
+use super::water::{self, Tank};
 use crate::{
     layout::{
         Layout, TEXT,
@@ -28,7 +28,7 @@ const TOKEN: f64 = 11.0;
 /// How far from a gateway the line of a request ends, and goes on, if it bypasses that gateway.
 const DETOUR: f64 = 4.0;
 /// With more requests in view, words no longer keep clear of slanted arrows: that would take long.
-const SLANTED_MAX: usize = 40;
+pub const SLANTED_MAX: usize = 40;
 
 /// A write, a raise or a read.
 pub struct Request<'a> {
@@ -354,22 +354,21 @@ pub fn answers(canvas: &Canvas, requests: &[Request]) -> Shape {
         let value_top = canvas.layout.y(request.lane) - BAR / 2.0;
         let mut heights = vec![y + below, y, y - below];
         heights.retain(|middle| middle + label::HALF <= value_top);
-        label::near(canvas, &texts, x, &heights)
+        let is_off_surface = |area: &Area| !water::is_on_surface(canvas, area);
+        label::suitable(canvas, &texts, (x, f64::MAX), &heights, &is_off_surface)
+            .map(|label| label.text)
+            .or_else(|| label::near(canvas, &texts, x, &heights))
     }))
 }
 
 /// Keeps words away from a line.
-fn take_room(canvas: &Canvas, (x1, y1): (f64, f64), (x2, y2): (f64, f64), is_crowded: bool) {
-    const PIECES: u8 = 12;
+pub fn take_room(canvas: &Canvas, (x1, y1): (f64, f64), (x2, y2): (f64, f64), is_crowded: bool) {
     if x1 == x2 {
         canvas.room.take(Area::new(x1, f64::midpoint(y1, y2), 2.0, (y2 - y1).abs() / 2.0));
     } else if !is_crowded {
         let [x1, y1, x2, y2] = canvas.layout.trimmed_line([x1, y1, x2, y2]);
-        let (across, along) = ((x2 - x1) / f64::from(PIECES), (y2 - y1) / f64::from(PIECES));
-        for piece in 0..PIECES {
-            let middle = f64::from(piece) + 0.5;
-            let (x, y) = (x1 + across * middle, y1 + along * middle);
-            canvas.room.take(Area::new(x, y, across.abs() / 2.0 + 1.0, along.abs() / 2.0));
+        for piece in Area::along_line((x1, y1), (x2, y2)) {
+            canvas.room.take(piece);
         }
     }
 }

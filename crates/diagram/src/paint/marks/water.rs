@@ -177,6 +177,16 @@ fn water(canvas: &Canvas, tank: &Tank) -> Shape {
     group().class("fl-water").with_all(shapes).with(group().with_all(labels))
 }
 
+/// Whether a level's surface runs through this area.
+pub fn is_on_surface(canvas: &Canvas, area: &Area) -> bool {
+    canvas.tanks.iter().any(|tank| {
+        stretches(canvas, tank).into_iter().any(|(token, (left, right))| {
+            let is_level = token.is_some_and(|token| (tank.y(token) - area.y).abs() < area.along);
+            is_level && left < area.x + area.across && area.x - area.across < right
+        })
+    })
+}
+
 /// The levels that are told, each with its left and its right end. The latest comes first.
 fn stretches(canvas: &Canvas, tank: &Tank) -> Vec<(Option<Token>, (f64, f64))> {
     let layout = canvas.layout;

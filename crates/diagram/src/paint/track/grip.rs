@@ -116,14 +116,15 @@ impl<'a> Grip<'a> {
         }
     }
 
-    /// It says the time at which it sits.
+    /// The thumb says the time at which it sits, or the length of a setting.
     fn thumb(&self, layout: &Layout, lang: Lang) -> Shape {
         let (handle, (least, most), [name, value]) =
             (self.handle, self.limits, self.spoken.clone());
         let (x, y) = (layout.x(handle.at), track::y(layout));
-        let is_in_minutes = layout.has_minutes && handle.at >= Ms(60_000);
-        let label =
-            if is_in_minutes { layout.spell(handle.at) } else { words::time(handle.at, lang) };
+        let is_setting = track::words::setting(handle.kind, lang).is_some();
+        let time = if is_setting { handle.value } else { handle.at };
+        let is_in_minutes = layout.has_minutes && time >= Ms(60_000);
+        let label = if is_in_minutes { layout.spell(time) } else { words::time(time, lang) };
         let half = text_width(&label, TEXT) / 2.0 + 13.0;
         // At the beginning of the track, it would hide the track's name.
         let x = x.max(layout.names + half + 1.0);

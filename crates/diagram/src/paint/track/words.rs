@@ -7,7 +7,7 @@ use crate::{
 use fencelab::{
     edit::drag::{Handle, HandleKind},
     pick, say,
-    timeline::ast::{Action, AskKind, ClientFault, Line, LockFault, Statement, Timeline},
+    timeline::ast::{Action, AskKind, ClientFault, LockFault, Statement, Timeline},
     verdict::{Impact, Outcome},
     wording::{self, Lang},
 };
@@ -38,33 +38,29 @@ pub fn constant_outcome(only: Band, lang: Lang) -> Vec<String> {
     named.chain([say!(lang, zh: "结果不变", en: "stays the same")]).collect()
 }
 
-/// Whether a line may extend a lease, which then ends later than its handle says.
-fn renews(line: &Line) -> bool {
-    match &line.statement {
-        Statement::Do(_, Action::Ask(ask)) => ask.kind == AskKind::Renew,
-        Statement::Do(_, Action::Work(job)) => job.renewing.is_some(),
-        Statement::Do(_, Action::RenewThenWrite(_)) => true,
-        _ => false,
+/// The name of a handle that changes a setting of a lock or a store. A setting holds for every lease or write, and not
+/// for one moment, so its thumb says its length.
+pub fn setting(kind: HandleKind, lang: Lang) -> Option<&'static str> {
+    match kind {
+        HandleKind::LeaseEnd => Some(pick!(lang, zh: "租约\n时长", en: "lease length")),
+        HandleKind::LockDelay => Some(pick!(lang, zh: "锁延迟\n时长", en: "lock delay")),
+        HandleKind::StoreGap => {
+            Some(pick!(lang, zh: "检查后\n多久写入", en: "gap after the check"))
+        }
+        HandleKind::Forward => Some(pick!(lang, zh: "转发\n耗时", en: "time to pass it on")),
+        _ => None,
     }
 }
 
 /// What happens at the position of a handle: the name of its track.
 pub fn what_moves(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
+    if let Some(name) = setting(handle.kind, lang) {
+        return name.to_owned();
+    }
+
     let line = timeline.lines.iter().find(|line| line.number == handle.line);
     let at = |fault: String| say!(lang, zh: "假如这时\n{fault}", en: "{fault} at");
     let (client, does) = match (handle.kind, line.map(|line| &line.statement)) {
-        (HandleKind::LeaseEnd, _) if timeline.lines.iter().any(renews) => {
-            return say!(lang, zh: "不续期则\n这时到期", en: "first lease ends at");
-        }
-        (HandleKind::LeaseEnd, _) => {
-            return say!(lang, zh: "假如租约\n这时到期", en: "if the lease ends");
-        }
-        (HandleKind::LockDelay, _) => {
-            return say!(lang, zh: "假如这时\n才能加锁", en: "if the lock is free");
-        }
-        (HandleKind::StoreGap, _) => {
-            return say!(lang, zh: "假如这时\n才写进去", en: "if the write lands");
-        }
         (
             HandleKind::PauseEnd,
             Some(Statement::LockFault(_, LockFault::NodeCrash { node, .. }, _)),
