@@ -255,7 +255,10 @@ pub fn attempt(
                 say!(lang, zh: "误删", en: "unlocks"),
             ];
         }
-        (Attempt::Check, Reply::Yes) => say!(lang, zh: "查锁：还在", en: "check: still mine"),
+        (Attempt::Check, Reply::Yes) => {
+            let long = say!(lang, zh: "查锁：还在", en: "check: still mine");
+            return vec![long, say!(lang, zh: "锁还在", en: "check ok"), tried];
+        }
         (Attempt::Check, Reply::No) => say!(lang, zh: "查锁：不是我的", en: "check: not mine"),
         // Without its result, such a step would seem to have worked.
         (Attempt::Acquire, Reply::No) => {

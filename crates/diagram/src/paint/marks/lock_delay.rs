@@ -15,9 +15,9 @@ use fencelab::{
     time::Ms,
 };
 
-/// A bar for each lock delay, with its name and its length.
+/// A bar for each lock delay, with its name and its length. A question has none, since it may ask who gets the lock.
 pub fn bars<'c>(canvas: &'c Canvas) -> impl Iterator<Item = Shape> + 'c {
-    let leases = canvas.run.leases.iter();
+    let leases = canvas.run.leases.iter().filter(|_| !canvas.reveal.is_question());
     leases.filter_map(|lease| bar(canvas, lease)).take(canvas.layout.view.most())
 }
 
@@ -36,7 +36,7 @@ fn bar(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
     }
 
     let strip = layout.strip(Lane::Lock(lease.lock))?;
-    let until = cut_short_at(canvas, expiry, whole_end).unwrap_or(whole_end);
+    let until = early_grant(canvas, expiry, whole_end).unwrap_or(whole_end);
     let (left, right) = ends(canvas, expiry.at, until);
     if right <= left {
         return None;
@@ -50,17 +50,11 @@ fn bar(canvas: &Canvas, lease: &LeaseSpan) -> Option<Shape> {
     Some(shape.with(body((left, right), (strip.y, BAR - 2.0))).with_all(text))
 }
 
-/// A lock service that forgets the delay grants the lock sooner. In a question, the bar ends where the lock is open.
-fn cut_short_at(canvas: &Canvas, expiry: &Event, whole_end: Ms) -> Option<Ms> {
-    let place = expiry.kind.place();
-    let later = canvas.run.events[expiry.id.index()..].iter();
-    let during = later.take_while(|event| event.at < whole_end);
-    let cut = during.filter(|event| event.kind.place() == place).find(|event| {
-        if canvas.reveal.tells(event.id) {
-            matches!(event.kind, EventKind::Granted { .. })
-        } else {
-            canvas.reveal.is_question()
-        }
+/// When the lock is next granted, if that's before `whole_end`. A lock service that fails may forget its delay.
+fn early_grant(canvas: &Canvas, expiry: &Event, whole_end: Ms) -> Option<Ms> {
+    let later = canvas.reveal.split(canvas.run).0.get(expiry.id.index()..)?;
+    let grant = later.iter().take_while(|event| event.at < whole_end).find(|event| {
+        matches!(event.kind, EventKind::Granted { .. }) && event.kind.place() == expiry.kind.place()
     });
-    cut.map(|event| event.at)
+    grant.map(|event| event.at)
 }
