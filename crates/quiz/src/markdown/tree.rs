@@ -43,7 +43,12 @@ pub struct Item {
 
 /// `warnings` gets what is shown otherwise than its author may expect.
 pub fn parse(text: &str, warnings: &mut Vec<Mistake>) -> Result<Vec<Node>, Mistake> {
-    let options = Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES | Options::ENABLE_MATH;
+    let mut options = Options::ENABLE_TASKLISTS | Options::ENABLE_TABLES | Options::ENABLE_MATH;
+    // In "$5 for `$key`", what looks like a formula would swallow the start of the code.
+    let has_backtick = |event| matches!(event, Event::InlineMath(text) | Event::DisplayMath(text) if text.contains('`'));
+    if Parser::new_ext(text, options).any(has_backtick) {
+        options.remove(Options::ENABLE_MATH);
+    }
     let parser = Parser::new_ext(text, options);
     let lines = LineIndex::new(text);
     let events = parser.into_offset_iter().peekable();

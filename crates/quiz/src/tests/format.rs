@@ -86,7 +86,12 @@ fn a_reason_keeps_its_first_signs() {
 fn a_typo_is_a_mistake_with_its_line() {
     for (piece, by, place, words) in [
         ("[x]", "[ ]", "Yes.", "which option is right?"),
-        ("[ ]", "[x]", "No.", "second `[x]`"),
+        (
+            "[ ] Yes. A has ten fresh seconds. {belief=renew-first}",
+            "[x] Yes.",
+            "No.",
+            "second `[x]`",
+        ),
         ("- [ ]", "-", "Yes.", "an option begins with"),
         ("- [ ]", "* [y]", "Yes.", "an option begins with"),
         ("No. ", "Nobody knows. ", "Nobody", "“Yes.” or “No.”"),

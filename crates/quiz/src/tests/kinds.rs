@@ -78,7 +78,7 @@ fn a_slip_in_a_prediction_is_a_mistake() {
         ("`expect A accepted`", "`expct A accepted`", "[x]", "ends with an expectation"),
         ("expect A accepted", "expect C accepted", "[x]", "expect C accepted"),
         ("It's accepted. ", "", "[x]", "this option is empty"),
-        ("B acquire", "B acquire -> denied", "denied", "denied"),
+        ("B acquire", "B acquire -> denied", "denied", "Expected: the lock service denies it"),
         ("B acquire", "B aquire", "aquire", "aquire"),
         ("```timeline", "```program", "```program", "not a `program`"),
         ("```timeline", "```timeline short-pauses", "```timeline", "neither `short-pauses`"),

@@ -101,3 +101,64 @@ fn a_chinese_site_has_chinese_questions_from_blocks_and_from_toml() {
     assert_eq!(*stems[0], Words::only(Lang::Zh, "谁？"));
     assert!(stems[1].zh.starts_with("A的锁") && stems[1].en.is_empty(), "{stems:?}");
 }
+
+#[test]
+fn each_kind_of_block_is_scored_and_printed_without_its_answer() {
+    let prose = [
+        include_str!("../../../../tests/cases/blocks/predict.right.md"),
+        include_str!("../../../../tests/cases/blocks/several.right.md"),
+        include_str!("../../../../tests/cases/blocks/exercise.right.md"),
+        include_str!("../../../../tests/cases/blocks/table-and-picture.right.md"),
+    ]
+    .join("\n")
+    .replace("servers.png", "servers.svg");
+    let found = problems_of(lesson("block-no-picture", &[&prose]));
+    assert!(found.contains("warning") && found.contains("servers.svg"), "{found}");
+
+    let folder = lesson("block-kinds", &[&prose, &prose]);
+    put(&folder.join("lessons/01-first/servers.svg"), "<svg xmlns='http://www.w3.org/2000/svg'/>");
+    let site = built(&folder);
+    let html = &site["en/01-first/index.html"];
+    for part in [
+        "data-kind=\"predict\"",
+        "type=\"checkbox\"",
+        "data-kind=\"break\"",
+        "role=\"columnheader\"",
+        "src=\"data:image/svg+xml;base64,",
+    ] {
+        assert!(html.contains(part), "{part}");
+    }
+    for secret in ["data-unscored", "expect A", "The answer is", "pause 15s"] {
+        assert!(!html.contains(secret), "{secret}");
+    }
+    assert!(site["zh/01-first/index.html"].contains("多选"));
+}
+
+#[test]
+fn toml_has_checkboxes_whose_marks_are_executed() {
+    let with_marks = |first: &str, second: &str| {
+        let folder = lesson("toml-boxes", &["{{quiz q}}"]);
+        let choice = |id, claim, mark: &str| {
+            format!(
+                "{{ id = '{id}', text = '{id}', feedback = 'f', claim = '{claim}', refute = 'a.tl' {mark} }}"
+            )
+        };
+        let choices = [
+            choice("a", "expect A accepted", ", right = true"),
+            choice("b", "expect S = \"a\"", first),
+            choice("c", "expect A rejected", second),
+        ];
+        let quiz = format!(
+            "title = 't'\ndescription = 'd'\n[[quiz]]\nid = 'q'\n[[quiz.items]]\nid = 'boxes'\nstem = 's'\n\
+             explain = 'e'\ntimeline = 'a.tl'\nchoices = [{}]\n",
+            choices.join(", ")
+        );
+        put(&folder.join("lessons/01-first/lesson.toml"), quiz);
+        put(&folder.join("lessons/01-first/a.tl"), "lock L\nstore S\nA acquire\nA write \"a\"\n");
+        folder
+    };
+    let marked = ", right = true";
+    assert!(built(&with_marks(marked, ""))["en/01-first/index.html"].contains("type=\"checkbox\""));
+    let found = problems_of(with_marks("", marked));
+    assert_eq!(found.matches("the run doesn't agree").count(), 2, "{found}");
+}
