@@ -9,6 +9,7 @@ mod covered;
 mod embeds;
 mod figure_blocks;
 mod fixes;
+mod labels;
 mod manual;
 mod markdown;
 mod markdown_lessons;

@@ -1,7 +1,7 @@
 //! What a block's Markdown means, however it's typed.
 
-use super::{assert_mistake, changed, claim, claim_with, question, readme, told};
-use crate::{course_beliefs, page::code_blocks, read};
+use super::{assert_mistake, changed, claim, claim_with, question, read, readme, told};
+use crate::{course_beliefs, page::code_blocks};
 use fencelab::wording::Lang;
 use fencelab_lesson::{Passage, question::Answer};
 use proptest::{prelude::*, test_runner::RngSeed};
@@ -86,7 +86,12 @@ fn a_reason_keeps_its_first_signs() {
 fn a_typo_is_a_mistake_with_its_line() {
     for (piece, by, place, words) in [
         ("[x]", "[ ]", "Yes.", "which option is right?"),
-        ("[ ]", "[x]", "No.", "second `[x]`"),
+        (
+            "[ ] Yes. A has ten fresh seconds. {belief=renew-first}",
+            "[x] Yes.",
+            "No.",
+            "second `[x]`",
+        ),
         ("- [ ]", "-", "Yes.", "an option begins with"),
         ("- [ ]", "* [y]", "Yes.", "an option begins with"),
         ("No. ", "Nobody knows. ", "Nobody", "“Yes.” or “No.”"),

@@ -28,6 +28,13 @@ pub fn unused_lease(lang: Lang) -> Vec<String> {
     vec![say!(lang, zh: "没用完的租约", en: "unused lease")]
 }
 
+pub fn lock_delay(length: &str, lang: Lang) -> Vec<String> {
+    vec![
+        say!(lang, zh: "锁延迟{length}", en: "lock delay {length}"),
+        say!(lang, zh: "锁延迟", en: "lock delay"),
+    ]
+}
+
 pub fn results_are_open(lang: Lang) -> String {
     say!(lang, zh: "（最后几步的结果没有画出来。）", en: "(The results of the last steps aren't shown.)")
 }
@@ -248,7 +255,10 @@ pub fn attempt(
                 say!(lang, zh: "误删", en: "unlocks"),
             ];
         }
-        (Attempt::Check, Reply::Yes) => say!(lang, zh: "查锁：还在", en: "check: still mine"),
+        (Attempt::Check, Reply::Yes) => {
+            let long = say!(lang, zh: "查锁：还在", en: "check: still mine");
+            return vec![long, say!(lang, zh: "锁还在", en: "check ok"), tried];
+        }
         (Attempt::Check, Reply::No) => say!(lang, zh: "查锁：不是我的", en: "check: not mine"),
         // Without its result, such a step would seem to have worked.
         (Attempt::Acquire, Reply::No) => {
@@ -370,7 +380,8 @@ pub fn harm(property: Property, who: Option<String>, lang: Lang) -> Option<(Vec<
         }
         Property::Oversold => (say!(lang, zh: "减成了负数", en: "below zero"), Impact::Harm),
         Property::PartialEffect => {
-            (say!(lang, zh: "任务只做了一半", en: "task half done"), Impact::Harm)
+            let long = say!(lang, zh: "任务只做了一半", en: "task half done");
+            return Some((vec![long, say!(lang, zh: "做了一半", en: "partial")], Impact::Harm));
         }
         Property::JobRanTwice => {
             (say!(lang, zh: "任务重复执行", en: "job runs twice"), Impact::Harm)
@@ -422,5 +433,5 @@ pub fn why_not_higher(lock: &LockSpec, lang: Lang) -> Option<String> {
 }
 
 pub fn goal_missed(lang: Lang) -> Vec<String> {
-    vec![say!(lang, zh: "这里出错了", en: "goes wrong here")]
+    vec![say!(lang, zh: "这里出错了", en: "goes wrong here"), say!(lang, zh: "出错", en: "wrong")]
 }
