@@ -22,7 +22,7 @@ pub fn check(book: &Book, report: &mut Report) {
             );
         }
     };
-    for (_, lesson) in book.prose().filter(|(_, lesson)| lesson.has_toml) {
+    for (_, lesson) in book.prose() {
         for (name, words) in texts(lesson) {
             check(&|| spot::of(&lesson.file, &name), words);
         }
@@ -66,8 +66,10 @@ pub fn check(book: &Book, report: &mut Report) {
 
 /// The texts in a `lesson.toml`, each with the name that leads to it.
 fn texts(lesson: &Lesson) -> Vec<(String, &Words)> {
-    let mut all =
-        vec![("title".to_owned(), &lesson.title), ("description".to_owned(), &lesson.description)];
+    let mut all = vec![("title".to_owned(), &lesson.title)];
+    if !lesson.is_described_by_prose {
+        all.push(("description".to_owned(), &lesson.description));
+    }
     for (name, figure) in &lesson.figures {
         all.extend(figure.words().map(|words| (format!("figures.{name}"), words)));
     }

@@ -37,8 +37,8 @@ pub struct Lesson {
     pub file: PathBuf,
     /// Whether it has a `lesson.toml`.
     pub has_toml: bool,
-    /// Whether its title or its description comes from its prose.
-    is_named_by_prose: bool,
+    /// Whether its description comes from its prose. That may have none.
+    pub is_described_by_prose: bool,
     /// Its title.
     pub title: Words,
     /// Its description, in a sentence or two.
@@ -123,9 +123,11 @@ impl Lesson {
         let has_blocks = !self.block_places.is_empty() || !new.quizzes.is_empty();
         let has_figures =
             !self.block_figures[lang as usize].is_empty() || !new.figure_sources().is_empty();
+        let is_named_by_prose =
+            self.is_described_by_prose || self.prose(lang).title(&self.timelines, lang).is_some();
         if has_blocks
             || has_figures
-            || self.is_named_by_prose
+            || is_named_by_prose
             || !old_marks.eq(new.marks().iter().map(|mark| &mark.asked))
         {
             return false;
@@ -470,7 +472,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         id,
         file: path,
         has_toml,
-        is_named_by_prose: title.is_none() || description.is_none(),
+        is_described_by_prose: description.is_none(),
         title: Words::default(),
         description: Words::default(),
         search,

@@ -88,3 +88,25 @@ fn a_folder_whose_text_has_another_name_is_pointed_out() {
     let found = problems_of(lessons("left-out", &files));
     assert!(found.contains("en.md.txt: warning: this file isn't read"), "{found}");
 }
+
+#[test]
+fn a_title_is_all_that_a_lesson_needs() {
+    let text = ("01-first/en.md", "# A");
+    for files in [&[text][..], &[text, ("01-first/lesson.toml", "")]] {
+        assert_eq!(problems_of(lessons("only-title", files)), "");
+    }
+}
+
+#[test]
+fn the_first_lesson_builds_in_both_languages_at_once() {
+    let files = [
+        ("01-first/en.md", include_str!("../../template/en.md")),
+        ("01-first/zh.md", include_str!("../../template/zh.md")),
+    ];
+    assert_eq!(problems_of(lessons("template-told", &files)), "");
+    let site = built(&lessons("template", &files));
+    assert_links_work(&site);
+    for name in ["late", "quiz-1", "01-first-q1", "01-first-q2"] {
+        assert!(site.contains_key(&format!("zh/embed/01-first/{name}/index.html")), "{name}");
+    }
+}
