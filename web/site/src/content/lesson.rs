@@ -482,7 +482,7 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         timelines,
         timeline_files,
         figures,
-        block_figures: Default::default(),
+        block_figures: [BTreeMap::new(), BTreeMap::new()],
         predictions,
         embedded_predictions,
         covers_until,

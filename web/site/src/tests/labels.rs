@@ -170,7 +170,7 @@ fn no_line_crosses_a_label_after_an_answer_in_the_manual() {
     let mut found = Vec::new();
     for (number, rest) in blocks.enumerate() {
         let (block, _) = rest.split_once("\n~~~\n").expect("the block ends");
-        for placed in fencelab_quiz::read(block).expect("it has no mistake").questions {
+        for placed in fencelab_quiz::read(block, Lang::En).expect("it has no mistake").questions {
             let Kind::Claim(claim) = placed.question.kind else { continue };
             let of_fix = claim.fix.and_then(|fix| fix.picture);
             for text in claim.picture.iter().chain(&of_fix) {
