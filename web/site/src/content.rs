@@ -27,6 +27,7 @@ pub mod hidden;
 pub mod highlight;
 pub mod layout;
 pub mod lesson;
+pub mod lesson_reader;
 pub mod level;
 pub mod link;
 pub mod manual;

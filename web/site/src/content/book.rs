@@ -12,6 +12,7 @@ use crate::{
         guide::{self, Guide},
         layout,
         lesson::{self, Lesson},
+        lesson_reader,
         level::{self, Filed},
         manual::Manual,
         shelf::{self, Shelf},
@@ -164,7 +165,7 @@ impl Book {
             return Err(layout::no_prose(first, None, &root));
         }
         let read_all = |folders: Vec<PathBuf>| -> Result<Vec<Lesson>, Problem> {
-            let all = folders.into_iter().map(|path| lesson::read(path, &root, &langs));
+            let all = folders.into_iter().map(|path| lesson_reader::read(path, &root, &langs));
             let mut all = all.collect::<Result<Vec<_>, _>>()?;
             balance(&mut all);
             Ok(all)

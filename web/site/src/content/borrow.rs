@@ -7,7 +7,8 @@ use crate::{
         book::{self, Author, Book},
         cases, course,
         files::Root,
-        lesson::{self, Lesson},
+        lesson::Lesson,
+        lesson_reader,
         level::{self, Filed},
         link::{self, Target},
         shelf, syntax,
@@ -121,7 +122,7 @@ fn figures(book: &mut Book, course: &Root) -> Result<(), Problem> {
 
     for id in ids {
         for folder in course::folders_of(&id) {
-            let mut page = lesson::read(folder, course, &[])?;
+            let mut page = lesson_reader::read(folder, course, &[])?;
             page.id.clone_from(&id);
             book.borrowed_figures.push(page);
         }

@@ -5,7 +5,7 @@ use crate::{
         book::Author,
         files::{Root, unreadable},
         layout::{self, is_lesson},
-        lesson,
+        lesson_reader,
     },
     problem::Problem,
 };
@@ -47,7 +47,7 @@ fn find(folder: &Path, id: Option<&str>) -> Result<Change, Problem> {
     if langs.is_empty() {
         return Err(layout::no_prose(folder, None, &root));
     }
-    let lesson = lesson::read(real.clone(), &root, &langs)?;
+    let lesson = lesson_reader::read(real.clone(), &root, &langs)?;
     let mut all = Vec::new();
     for question in lesson.items() {
         if let Kind::Change(change) = &question.kind {

@@ -1,4 +1,4 @@
-//! What an author chooses for a figure: `[figures.NAME]` in `lesson.toml`, for the timeline with this name.
+//! What an author chooses for a figure: `[figures.NAME]` in `lesson.toml`, for the timeline with this name, or a code block.
 
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
@@ -36,6 +36,15 @@ pub struct Figure {
     pub outcomes: BTreeMap<String, Sentence>,
     /// What differs where another site embeds it.
     embed: Option<EmbedChoices>,
+}
+
+/// A figure that a code block describes, in one language.
+#[derive(Clone)]
+pub struct BlockFigure {
+    pub text: String,
+    pub setup: Setup,
+    /// The file and line of its fence.
+    pub place: String,
 }
 
 /// An entry of `[figures.NAME.outcomes]`.

@@ -2,6 +2,7 @@
 
 use crate::{
     content::{
+        figure::BlockFigure,
         lesson::Lesson,
         memo::Memo,
         name,
@@ -20,15 +21,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The attributes that a site decides for all its figures.
 const IGNORED: [&str; 3] = ["lang", "theme", "loading"];
-
-/// A figure that a code block describes, in one language.
-#[derive(Clone)]
-pub struct BlockFigure {
-    pub text: String,
-    pub setup: Setup,
-    /// The file and line of its fence.
-    pub place: String,
-}
 
 /// Turns the lesson's blocks into figures. Its prose gets the warnings.
 ///
@@ -194,13 +186,6 @@ fn check_pairs(lesson: &Lesson) -> Result<(), Problem> {
 }
 
 impl Lesson {
-    /// The figure of the block with this name. If only the other language has it, its embed shows that one.
-    pub fn block_figure(&self, name: &str, lang: Lang) -> Option<(&String, &BlockFigure)> {
-        let in_any_language =
-            || self.block_figures.iter().find_map(|figures| figures.get_key_value(name));
-        self.block_figures[lang as usize].get_key_value(name).or_else(in_any_language)
-    }
-
     /// The name and the text of a timeline, from a file or from a block.
     pub fn timeline(&self, name: &str, lang: Lang) -> Option<(&String, &String)> {
         let of_block = self.block_figure(name, lang).map(|(name, figure)| (name, &figure.text));

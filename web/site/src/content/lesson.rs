@@ -4,8 +4,7 @@ use crate::{
     content::{
         attachment::{Attachment, Attachments, attach},
         connections::{self, Connections, ConnectionsFile},
-        figure::{self, Figure},
-        figure_blocks::{self, BlockFigure},
+        figure::{self, BlockFigure, Figure},
         files::{Root, name_of},
         folder::Folder,
         layout,
@@ -39,6 +38,8 @@ pub struct Lesson {
     pub has_toml: bool,
     /// Whether its description comes from its prose. That may have none.
     pub is_described_by_prose: bool,
+    /// Whether its title comes from its prose.
+    pub is_titled_by_prose: bool,
     /// Its title.
     pub title: Words,
     /// Its description, in a sentence or two.
@@ -123,8 +124,7 @@ impl Lesson {
         let has_blocks = !self.block_places.is_empty() || !new.quizzes.is_empty();
         let has_figures =
             !self.block_figures[lang as usize].is_empty() || !new.figure_sources().is_empty();
-        let is_named_by_prose =
-            self.is_described_by_prose || self.prose(lang).title(&self.timelines, lang).is_some();
+        let is_named_by_prose = self.is_described_by_prose || self.is_titled_by_prose;
         if has_blocks
             || has_figures
             || is_named_by_prose
@@ -218,6 +218,13 @@ impl Lesson {
         let is_shown = |id: &str| self.prose.iter().any(|it| it.shown("quiz").any(|it| it == id));
         let asked = self.quizzes.values().filter(move |quiz| is_shown(&quiz.id));
         asked.flat_map(|quiz| &quiz.items)
+    }
+
+    /// The figure of the block with this name. If only the other language has it, its embed shows that one.
+    pub fn block_figure(&self, name: &str, lang: Lang) -> Option<(&String, &BlockFigure)> {
+        let in_any_language =
+            || self.block_figures.iter().find_map(|figures| figures.get_key_value(name));
+        self.block_figures[lang as usize].get_key_value(name).or_else(in_any_language)
     }
 
     /// What its author chose for the figure of a timeline.
@@ -368,8 +375,8 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
     Err(problem.at(lesson.file.display()))
 }
 
-/// Reads the lesson in a folder.
-pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
+/// Reads the files in a lesson's folder. `lesson_reader` then adds the figures and the title that its prose has.
+pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
     let folder = Folder { path, root, langs };
     let toml: Option<File> = root.optional(&folder.file())?;
     let has_toml = toml.is_some();
@@ -468,13 +475,14 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
     let blocks = quiz_blocks::read(&id, &mut prose, langs)?;
     let block_places = blocks.add_to(&mut quizzes)?;
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
-    let mut lesson = Lesson {
+    Ok(Lesson {
         id,
         file: path,
         has_toml,
         is_described_by_prose: description.is_none(),
-        title: Words::default(),
-        description: Words::default(),
+        is_titled_by_prose: title.is_none(),
+        title: title.unwrap_or_default(),
+        description: description.unwrap_or_default(),
         search,
         minutes,
         is_self_test: file.feedback == Some(Feedback::End),
@@ -501,30 +509,6 @@ pub fn read(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Proble
         sources,
         attachments,
         prose,
-    };
-    figure_blocks::read(&mut lesson, langs)?;
-    // These come last, since they may have facts from the blocks.
-    lesson.title = title.map_or_else(|| title_of_prose(&lesson, langs), Ok)?;
-    lesson.description = description.unwrap_or_else(|| description_of_prose(&lesson));
-    Ok(lesson)
-}
-
-fn title_of_prose(lesson: &Lesson, langs: &[Lang]) -> Result<Words, Problem> {
-    let title = |lang| lesson.prose(lang).title(&lesson.timelines_in(lang), lang);
-    if let Some(lang) = langs.iter().find(|lang| title(**lang).is_none()) {
-        let prose = lesson.prose(*lang);
-        return Err(Problem::new(bilingual!(
-            zh: "这一课没有标题：在开头写一行，例如“# 租约和令牌”",
-            en: "this lesson has no title: begin it with a line such as `# Leases and tokens`",
-        ))
-        .at(prose.place(prose.first_line())));
-    }
-    Ok(Words::of(|lang| title(lang).unwrap_or_default()))
-}
-
-fn description_of_prose(lesson: &Lesson) -> Words {
-    Words::of(|lang| {
-        lesson.prose(lang).description(&lesson.timelines_in(lang), lang).unwrap_or_default()
     })
 }
 

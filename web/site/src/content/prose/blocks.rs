@@ -191,7 +191,7 @@ fn number_headings(events: &mut [Placed], prose: &mut Prose) {
 }
 
 /// Takes `{#name}` off the end of a heading.
-pub fn take_anchor(last: &mut Event<'static>) -> Option<String> {
+fn take_anchor(last: &mut Event<'static>) -> Option<String> {
     let Event::Text(text) = last else { return None };
     let (before, name) = text.strip_suffix('}')?.rsplit_once("{#")?;
     let (before, name) = (before.trim_end().to_owned(), slug(name));

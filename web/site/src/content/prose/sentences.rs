@@ -93,7 +93,7 @@ fn picture_content(events: &mut impl Iterator<Item = Placed>) -> Vec<Placed> {
 }
 
 /// `{#name}` and `{.covered}` are ours.
-fn without_heading_attributes(text: &str) -> &str {
+pub fn without_heading_attributes(text: &str) -> &str {
     let text = text.trim_end_matches("{.covered}").trim_end();
     text.rsplit_once("{#").filter(|_| text.ends_with('}')).map_or(text, |(before, _)| before)
 }

@@ -1,6 +1,6 @@
 //! Finds the title and the description that a page gives itself.
 
-use super::{Placed, Prose, blocks, front_matter, marks, outermost, plain};
+use super::{Placed, Prose, front_matter, marks, outermost, plain, sentences};
 use crate::content::facts;
 use fencelab::wording::Lang;
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
@@ -21,11 +21,10 @@ pub fn take(events: &mut Vec<Placed>, prose: &Prose) -> Option<String> {
         return of_front_matter;
     };
 
-    let mut heading: Vec<Placed> = events.drain(start..start + length).collect();
-    if let [.., (_, last), _end] = &mut heading[..] {
-        blocks::take_anchor(last);
-    }
-    words(&heading).or(of_front_matter)
+    let heading: Vec<Placed> = events.drain(start..start + length).collect();
+    let text = words(&heading).unwrap_or_default();
+    let title = sentences::without_heading_attributes(&text).trim_end();
+    if title.is_empty() { of_front_matter } else { Some(title.to_owned()) }
 }
 
 impl Prose {
