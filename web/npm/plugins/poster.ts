@@ -24,7 +24,8 @@ const BUTTONS = "height:48.8px";
 const COLUMNS = "display:flex;flex-wrap:wrap;align-items:flex-start";
 const COLUMN = "flex-basis:calc((736px - 100%) * 999);min-width:0";
 const STEPS = "margin:0;padding:0 0 30.2px 44px;list-style:decimal";
-const STEP = "display:list-item;margin:0;box-sizing:border-box;min-height:44px;padding:9.6px 6.4px 8px 0;line-height:1.5";
+const STEP =
+  "display:list-item;margin:0;box-sizing:border-box;min-height:44px;padding:9.6px 6.4px 8px 0;line-height:1.5";
 const BELOW_PICTURE = "display:grid;margin-block:4.8px;font-size:14px";
 
 // Lets a line break between two phrases, as `<wbr>` does.

@@ -47,7 +47,8 @@ const open = async (context, html, options) => {
 
 const showsStep = (figure, text) => figure.locator("li[aria-current]", { hasText: text }).waitFor();
 const stepOf = (figure) => figure.evaluate((element) => element.step);
-const setStep = (figure, step) => figure.evaluate((element, number) => Object.assign(element, { step: number }).step, step);
+const setStep = (figure, step) =>
+  figure.evaluate((element, number) => Object.assign(element, { step: number }).step, step);
 
 test("buttons and keys go through the steps from an empty picture, and the page hears of each", async (context) => {
   const { tab, figure, start } = await open(context, NARRATED);
@@ -80,7 +81,7 @@ test("a script sets the step, also before the element is defined, and a moved el
   assert.equal(await setStep(figure, 3), 3);
   await showsStep(figure, "B gets the lock");
   assert.equal(await setStep(figure, 99), 5);
-  await figure.locator('[data-impact="blocked"]').waitFor();
+  await figure.locator('.fl-result > [data-impact="blocked"]').waitFor();
 
   await figure.evaluate(async (element) => {
     element.remove();
@@ -103,7 +104,7 @@ test("on a phone, a reader edits the text, repairs a mistake, and resets it", as
   await figure.locator(".fl-mistake").getByRole("button").tap();
   await showsOutcome(figure, "in-order");
   await tab.keyboard.press("Control+Home");
-  await tab.keyboard.type("title \"Mine\"\n");
+  await tab.keyboard.type('title "Mine"\n');
   assert.equal(await figure.evaluate((element) => element.text), `title "Mine"\n${LATE.replace("18s", "3s")}`);
   assert.deepEqual(await tab.evaluate("keys"), []);
   assert.ok(await tab.evaluate("document.documentElement.scrollWidth <= innerWidth"));
