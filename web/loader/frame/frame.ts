@@ -68,7 +68,8 @@ function showOwn(own: HTMLElement, tools: Tools): void {
   const link = decode(location.hash);
   if (typeof link === "string") return;
   const [island, name] = [document.createElement("fencelab-timeline"), location.hash.slice(1)];
-  [island.lang, island.dataset["props"]] = [lang, JSON.stringify({ lang, lesson: "embed", name, text: link.state.text })];
+  island.lang = lang;
+  island.dataset["props"] = JSON.stringify({ lang, lesson: "embed", name, text: link.state.text, captions: true });
   // The name that "Copy link" uses where a site has no lab. Other links show a figure, as instructors expect.
   island.setAttribute("name", "shared-link");
   const noteMistakes = (): void => {

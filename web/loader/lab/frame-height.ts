@@ -7,9 +7,10 @@ import type { Lang } from "../page/notes";
 const USUAL_HEIGHT = 720;
 
 export async function frameHeight(text: string, lang: Lang): Promise<number> {
-  const figure = document.createElement("fencelab-timeline") as Island;
+  // On the site, this tag is an island, and not the npm package's element.
+  const figure = document.createElement("fencelab-timeline") as HTMLElement as Island;
   figure.lang = lang;
-  figure.dataset["props"] = JSON.stringify({ lang, lesson: "embed", name: "measured", text });
+  figure.dataset["props"] = JSON.stringify({ lang, lesson: "embed", name: "measured", text, captions: true });
   const frame = document.createElement("div");
   frame.className = "embed fl-measured-frame";
   frame.append(figure);

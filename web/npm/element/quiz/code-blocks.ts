@@ -55,5 +55,6 @@ function infoOf(marked: HTMLElement): string | undefined {
   const [, language, rest = ""] = /(?:^|\s)(?:language|highlight)-(\S+)(.*)/.exec(marked.className) ?? [];
   if (language === undefined) return Object.keys(TAGS).find((name) => marked.matches(`pre.${name}`));
   // mdBook makes a class of each word. Other generators' further classes are their own.
-  return rest.includes("=") ? language + rest.replace(/ hljs\b/, "") : language;
+  if (rest.includes("=")) return language + rest.replace(/ hljs\b/, "");
+  return language === "timeline" && marked.classList.contains("editable") ? "timeline editable" : language;
 }

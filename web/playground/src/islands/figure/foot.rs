@@ -65,7 +65,8 @@ fn step_button(view: &FigureView) -> Option<Html> {
 fn back_button(view: &FigureView) -> Html {
     let words = words(view.props.lang);
     if view.figure.playing.is_none() || view.state.broken_text.is_some() {
-        return button(words.reset, "fl-back", !view.state.can_reset(), view.on(|_| Act::Reset));
+        let is_disabled = view.props.still || !view.state.can_reset();
+        return button(words.reset, "fl-back", is_disabled, view.on(|_| Act::Reset));
     }
     if steps::is_narrated(view.figure) {
         return button(words.show_all, "fl-back fl-show-all", false, view.on(|_| Act::Stop));
