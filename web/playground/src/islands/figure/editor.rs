@@ -1,6 +1,6 @@
 //! The text area of an `editable` element, with the text's mistakes and their repairs.
 
-use super::{FigureView, state::Action};
+use super::{FigureContext, state::Action};
 use crate::ui::{list::each, spans::with_code};
 use fencelab_diagram::{controls::TextMistake, words::words};
 use web_sys::HtmlTextAreaElement;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// A longer text scrolls, so that the picture stays near.
 const ROWS_MAX: usize = 14;
 
-pub(super) fn view(view: &FigureView) -> Option<Html> {
+pub(super) fn view(view: &FigureContext) -> Option<Html> {
     let find_mistakes = view.props.find_mistakes.as_ref().filter(|_| view.state.is_editor_open)?;
     let text = view.state.text();
     let area = NodeRef::default();
@@ -34,7 +34,7 @@ pub(super) fn view(view: &FigureView) -> Option<Html> {
     })
 }
 
-fn mistake_item(view: &FigureView, mistake: TextMistake, area: &NodeRef) -> Html {
+fn mistake_item(view: &FigureContext, mistake: TextMistake, area: &NodeRef) -> Html {
     let repair = mistake.repair.map(|(label, edit)| {
         let text = view.state.text().to_owned();
         let area = area.clone();

@@ -1,6 +1,6 @@
 //! What a figure does besides drawing: it runs timers, follows its page's requests, and reports to that page.
 
-use super::{FigureView, state::Action};
+use super::{FigureContext, state::Action};
 use crate::ui::{
     events::PageEvent,
     hooks::{use_window_event, wants_less_motion},
@@ -23,7 +23,7 @@ const RESULT_MS: u32 = 1_300;
 
 /// Moves the story on, while it plays or answers a guess.
 #[hook]
-pub(super) fn use_timers(view: &FigureView<'_>) {
+pub(super) fn use_timers(view: &FigureContext<'_>) {
     let on_frame = view.on(|elapsed_ms| Act::Tick(elapsed_ms, wants_less_motion()));
     use_effect_with(view.figure.is_playing(), move |is_playing| {
         let timer = is_playing.then(|| each_frame(on_frame));
@@ -55,7 +55,7 @@ fn each_frame(on_frame: Callback<u32>) -> Interval {
 
 /// Turns what the page asks of a running figure into actions.
 #[hook]
-pub(super) fn use_page_requests(view: &FigureView<'_>) {
+pub(super) fn use_page_requests(view: &FigureContext<'_>) {
     let dispatch = view.dispatch.clone();
     use_effect_with(view.props.setup.hides_outcome, move |is_hidden| {
         dispatch.emit(Action::HideOutcome(*is_hidden));
@@ -73,7 +73,7 @@ pub(super) fn use_page_requests(view: &FigureView<'_>) {
 
 /// Tells the page about each change of the text, and about the step that's shown.
 #[hook]
-pub(super) fn use_page_reports(view: &FigureView<'_>) {
+pub(super) fn use_page_reports(view: &FigureContext<'_>) {
     let figure = view.figure;
     use_changes(view.root, figure.text(), figure.story.headline.as_text(), figure.is_held());
 

@@ -1,7 +1,7 @@
 //! The row of buttons below a figure.
 
 use super::{
-    FigureView,
+    FigureContext,
     state::Action,
     steps::{arrows, has_steps},
 };
@@ -18,7 +18,7 @@ use fencelab_diagram::{
 use fencelab_lesson::record::{KeptText, key};
 use yew::prelude::*;
 
-pub(super) fn view(view: &FigureView) -> Html {
+pub(super) fn view(view: &FigureContext) -> Html {
     let setup = &view.props.setup;
     // Only the site has a lab and an explorer.
     let is_on_site = !setup.is_standalone;
@@ -43,7 +43,7 @@ pub(super) fn view(view: &FigureView) -> Html {
     }
 }
 
-fn play_button(view: &FigureView) -> Html {
+fn play_button(view: &FigureContext) -> Html {
     let words = words(view.props.lang);
     if view.figure.is_playing() {
         button(words.pause, "fl-main fl-playing", view.props.still, view.on(|_| Act::Pause))
@@ -53,7 +53,7 @@ fn play_button(view: &FigureView) -> Html {
 }
 
 /// A narrated figure has its arrows instead.
-fn step_button(view: &FigureView) -> Option<Html> {
+fn step_button(view: &FigureContext) -> Option<Html> {
     if steps::is_narrated(view.figure) {
         return None;
     }
@@ -62,7 +62,7 @@ fn step_button(view: &FigureView) -> Option<Html> {
 }
 
 /// Leads from a part of the story to the whole picture, and from there to the figure as the page has it.
-fn back_button(view: &FigureView) -> Html {
+fn back_button(view: &FigureContext) -> Html {
     let words = words(view.props.lang);
     if view.figure.playing.is_none() || view.state.broken_text.is_some() {
         let is_disabled = view.props.still || !view.state.can_reset();
@@ -76,8 +76,8 @@ fn back_button(view: &FigureView) -> Html {
 
 /// On the site, "Edit" asks the page for the lab's editor (`web/styles/figure-editor.css` says which pages hide it).
 /// Elsewhere it opens the figure's own text area, if that has one.
-fn edit_button(view: &FigureView) -> Option<Html> {
-    let FigureView { figure, props, .. } = *view;
+fn edit_button(view: &FigureContext) -> Option<Html> {
+    let FigureContext { figure, props, .. } = *view;
     let label = words(props.lang).edit;
     if !props.setup.is_standalone {
         let state = FigureState {
@@ -103,7 +103,7 @@ fn edit_button(view: &FigureView) -> Option<Html> {
 }
 
 /// Opens what the reader has last made of this figure in the lab.
-fn last_version_button(view: &FigureView) -> Html {
+fn last_version_button(view: &FigureContext) -> Html {
     let props = view.props;
     let kept = KeptText::load(&Area::Browser, &key::edit(&props.lesson, &props.name));
     let has_own = !props.still && kept.last_version().is_some_and(|own| own != view.figure.text());
@@ -112,7 +112,7 @@ fn last_version_button(view: &FigureView) -> Html {
 }
 
 /// The buttons to the explorer and the lab.
-fn exit_buttons(view: &FigureView) -> Html {
+fn exit_buttons(view: &FigureContext) -> Html {
     let words = words(view.props.lang);
     let text = view.figure.text();
     let on_explore = PageEvent::Explore(text.to_owned()).on_click(view.root);

@@ -1,7 +1,7 @@
 //! A figure: one timeline with its outcome, a slider, a switch, and perhaps numbered steps and a text area.
 //!
 //! [`FigureIsland`] has one [`State`], which only an [`Action`] changes (`state.rs`). Its timers, and what it tells its
-//! page, are hooks (`effects.rs`). Each other file draws one part, from a [`FigureView`].
+//! page, are hooks (`effects.rs`). Each other file draws one part, from a [`FigureContext`].
 
 mod editor;
 mod effects;
@@ -36,7 +36,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let dispatcher = state.dispatcher();
     let dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
     let root = use_node_ref();
-    let view = FigureView { props, state: &state, figure: &state.figure, dispatch, root: &root };
+    let view = FigureContext { props, state: &state, figure: &state.figure, dispatch, root: &root };
 
     let picture_place = use_node_ref();
     let surface = use_surface();
@@ -71,7 +71,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
 }
 
 /// What each part of a figure is drawn from.
-struct FigureView<'a> {
+struct FigureContext<'a> {
     props: &'a FigureProps,
     state: &'a State,
     /// That of the state.
@@ -81,7 +81,7 @@ struct FigureView<'a> {
     root: &'a NodeRef,
 }
 
-impl FigureView<'_> {
+impl FigureContext<'_> {
     /// A listener that uses one of the figure's controls.
     fn on<Input>(&self, act: impl Fn(Input) -> Act + 'static) -> Callback<Input> {
         self.dispatch.reform(move |input| Action::Control(act(input)))
@@ -96,7 +96,7 @@ struct Introduction {
 
 /// The task stands with its controls. In a blog, or in place of a hidden outcome, it introduces the picture. Steps do
 /// that too.
-fn introduction(view: &FigureView, task: &str) -> Introduction {
+fn introduction(view: &FigureContext, task: &str) -> Introduction {
     let task = html! { <p class="fl-do">{ task }</p> };
     let setup = &view.props.setup;
     if steps::has_steps(view) {
@@ -108,7 +108,7 @@ fn introduction(view: &FigureView, task: &str) -> Introduction {
     }
 }
 
-fn classes(view: &FigureView) -> Classes {
+fn classes(view: &FigureContext) -> Classes {
     classes!(
         "fl-fig",
         steps::has_steps(view).then_some("fl-with-steps"),

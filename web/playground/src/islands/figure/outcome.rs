@@ -1,6 +1,6 @@
 //! The headline above the picture, and what a screen reader hears of a change.
 
-use super::{FigureView, steps::sentence_of};
+use super::{FigureContext, steps::sentence_of};
 use crate::ui::{list::each, phrases::in_phrases};
 use fencelab::{sim::EventId, verdict::Impact, wording::Lang};
 use fencelab_diagram::{
@@ -9,7 +9,7 @@ use fencelab_diagram::{
 };
 use yew::prelude::*;
 
-pub(super) fn view(view: &FigureView) -> Html {
+pub(super) fn view(view: &FigureContext) -> Html {
     let figure = view.figure;
     let lang = view.props.lang;
     let has_verdict = is_finished(figure) && figure.new_denial(lang).is_none();
@@ -25,7 +25,7 @@ pub(super) fn view(view: &FigureView) -> Html {
 }
 
 /// A reader who steps hears each step. While the story plays by itself, that would be too much to listen to.
-pub(super) fn announcement(view: &FigureView) -> String {
+pub(super) fn announcement(view: &FigureContext) -> String {
     let figure = view.figure;
     let lang = view.props.lang;
     let is_paused = figure.playing.is_some_and(|playing| playing.is_paused);

@@ -1,6 +1,6 @@
 //! The picture of a figure, with its slider.
 
-use super::FigureView;
+use super::FigureContext;
 use crate::surface::{Surface, grip};
 use fencelab_diagram::{
     controls::Act,
@@ -10,8 +10,8 @@ use fencelab_diagram::{
 use yew::prelude::*;
 
 /// Draws the picture in the element `place`, which is `width` pixels wide.
-pub(super) fn view(view: &FigureView, surface: &Surface, place: NodeRef, width: f64) -> Html {
-    let FigureView { figure, props, .. } = *view;
+pub(super) fn view(view: &FigureContext, surface: &Surface, place: NodeRef, width: f64) -> Html {
+    let FigureContext { figure, props, .. } = *view;
     let layout = FigureAxis::of(figure).layout(&figure.story, width);
     let drawing = scene::of_figure(figure, &layout, props.lang, props.still);
 

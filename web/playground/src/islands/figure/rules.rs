@@ -1,12 +1,12 @@
 //! A figure's buttons: what a store checks, and whether the author's solution is on.
 
-use super::FigureView;
+use super::FigureContext;
 use crate::{figures::FigureProps, ui::list::each};
 use fencelab_diagram::controls::Act;
 use yew::prelude::*;
 
 /// One button for each setting.
-pub(super) fn view(view: &FigureView) -> Html {
+pub(super) fn view(view: &FigureContext) -> Html {
     let FigureProps { lesson, name, lang, .. } = view.props;
     let (label, settings) = view.figure.buttons(*lang);
     if settings.is_empty() {

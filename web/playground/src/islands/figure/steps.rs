@@ -1,6 +1,6 @@
 //! The numbered steps of a figure: a lesson's list, or the captions in the text.
 
-use super::FigureView;
+use super::FigureContext;
 use crate::ui::{
     hooks::wants_less_motion,
     step_list::{CaseStep, StepList},
@@ -9,36 +9,36 @@ use fencelab_diagram::controls::{Act, Setup, steps};
 use std::borrow::Cow;
 use yew::prelude::*;
 
-pub(super) fn has_steps(view: &FigureView) -> bool {
+pub(super) fn has_steps(view: &FigureContext) -> bool {
     !setup_with_steps(view).steps.is_empty()
 }
 
 /// What the step in this place says, without markup.
-pub(super) fn sentence_of<'a>(view: &FigureView<'a>, place: usize) -> &'a str {
+pub(super) fn sentence_of<'a>(view: &FigureContext<'a>, place: usize) -> &'a str {
     setup_with_steps(view).step_texts.get(place).map_or("", String::as_str)
 }
 
 /// The list of all steps.
-pub(super) fn list(view: &FigureView) -> Html {
+pub(super) fn list(view: &FigureContext) -> Html {
     step_list(view, &all_steps(view)).view()
 }
 
 /// The line below the picture: the current step, or else the task.
-pub(super) fn caption(view: &FigureView, task: Html) -> Html {
+pub(super) fn caption(view: &FigureContext, task: Html) -> Html {
     step_list(view, &all_steps(view)).caption(task)
 }
 
 /// The buttons to the previous and the next step.
-pub(super) fn arrows(view: &FigureView) -> Html {
+pub(super) fn arrows(view: &FigureContext) -> Html {
     step_list(view, &all_steps(view)).arrows()
 }
 
 /// Captions follow the reader's edits. A lesson's steps stay the page's, and a tap on one restores the page's story.
-fn setup_with_steps<'a>(view: &FigureView<'a>) -> &'a Setup {
+fn setup_with_steps<'a>(view: &FigureContext<'a>) -> &'a Setup {
     if view.figure.setup.uses_captions { &view.figure.setup } else { &view.props.setup }
 }
 
-fn all_steps<'a>(view: &FigureView<'a>) -> Cow<'a, [CaseStep]> {
+fn all_steps<'a>(view: &FigureContext<'a>) -> Cow<'a, [CaseStep]> {
     let setup = &view.figure.setup;
     if !setup.uses_captions {
         return Cow::Borrowed(&view.props.steps);
@@ -47,7 +47,7 @@ fn all_steps<'a>(view: &FigureView<'a>) -> Cow<'a, [CaseStep]> {
     captions.map(|(event, text)| CaseStep::of_caption(event.0, text)).collect()
 }
 
-fn step_list<'s>(view: &FigureView, all: &'s [CaseStep]) -> StepList<'s> {
+fn step_list<'s>(view: &FigureContext, all: &'s [CaseStep]) -> StepList<'s> {
     StepList {
         steps: all,
         current: steps::current(view.figure),
