@@ -41,7 +41,10 @@ function opened(state: string, questions: Question[]): string[] {
     const shown = attempt.shown(questions, firstCounts);
     const { score, answered } = attempt.score(questions, firstCounts);
     assert.equal(answered, shown.length);
-    return [...shown.map(({ question, options }) => question + (options.sort().join("") || "?")), score * questions.length].join(" ");
+    return [
+      ...shown.map(({ question, options }) => question + (options.sort().join("") || "?")),
+      score * questions.length,
+    ].join(" ");
   });
 }
 
@@ -119,7 +122,11 @@ test("ticks are right if all of them are, by today's keys", () => {
 
 test("an exercise keeps the text that solved it, stays open after a miss, and is new with another goal", () => {
   const exercise = (goal: string): Question[] => [
-    { id: "q1", stem: "Fix it.", kind: { change: { timeline: "start", goal, solution: "", controls: { versions: [] } } } },
+    {
+      id: "q1",
+      stem: "Fix it.",
+      kind: { change: { timeline: "start", goal, solution: "", controls: { versions: [] } } },
+    },
   ];
   const after = (texts: string[], goal = "safe"): unknown[] => {
     const attempt = restored("");

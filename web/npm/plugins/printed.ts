@@ -16,7 +16,12 @@ const CELL = `padding:4px 10px;border:${LINE}`;
 // `pictures` also has those that follow an answer. The live quiz asks these elements where the site's bundler has put them.
 export function printedQuiz(questions: PrintedQuestion[], pictures: string[]): Element {
   const all = pictures.map((address) => picture(address, { alt: "", "data-picture": address, loading: "lazy" }));
-  return element("div", {}, ...questions.map(question), ...(all.length > 0 ? [element("div", { hidden: true }, ...all)] : []));
+  return element(
+    "div",
+    {},
+    ...questions.map(question),
+    ...(all.length > 0 ? [element("div", { hidden: true }, ...all)] : []),
+  );
 }
 
 // Without its dot, a bundler takes a path for the name of a package.
@@ -59,12 +64,20 @@ function passage(part: Passage): Element {
       // Vue keeps the indentation only in a `<pre>`, and Docusaurus only in a `<code>` within that.
       return element("pre", { style: LISTING }, element("code", {}, part.code));
     case "table":
-      return element("table", { style: `${PASSAGE};border-collapse:collapse` }, element("tbody", {}, ...part.rows.map(tableRow)));
+      return element(
+        "table",
+        { style: `${PASSAGE};border-collapse:collapse` },
+        element("tbody", {}, ...part.rows.map(tableRow)),
+      );
   }
 }
 
 function tableRow(cells: Span[][], place: number): Element {
-  return element("tr", {}, ...cells.map((cell) => element(place === 0 ? "th" : "td", { style: CELL }, ...cell.map(span))));
+  return element(
+    "tr",
+    {},
+    ...cells.map((cell) => element(place === 0 ? "th" : "td", { style: CELL }, ...cell.map(span))),
+  );
 }
 
 function row(marker: string, content: ElementContent[]): Element {
