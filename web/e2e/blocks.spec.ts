@@ -1,0 +1,36 @@
+// A lesson that is one Markdown file, as a SCORM package: each kind of question in a block counts.
+import { execFileSync } from "node:child_process";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "@playwright/test";
+import { unzipSync } from "fflate";
+import { test } from "./lms";
+
+const command = process.env["FENCELAB_CLI"] ?? "fencelab";
+
+function block(name: string): string {
+  return readFileSync(new URL(`../../tests/cases/blocks/${name}.right.md`, import.meta.url), "utf8");
+}
+
+test("a prediction, checkboxes and an exercise reach the grade and the report", async ({ page, lms }, testInfo) => {
+  test.slow();
+  const lessons = testInfo.outputPath("lessons");
+  mkdirSync(join(lessons, "01-first"), { recursive: true });
+  const blocks = ["predict", "several", "exercise"].map(block);
+  writeFileSync(join(lessons, "01-first/en.md"), ["# Week 7", ...blocks].join("\n\n"));
+  execFileSync(command, ["build", lessons]);
+  lms.files = unzipSync(readFileSync(join(lessons, "site/en/scorm/01-first.zip")));
+
+  const frame = await lms.launch(page);
+  const question = (number: number) => frame.locator(`[data-item=01-first-q${number}]`);
+  await question(1).getByRole("radio", { name: "It's accepted" }).check();
+  await question(1).getByRole("button", { name: "Run it" }).click();
+  await expect(question(1).locator("fencelab-timeline")).toHaveAttribute("data-awake");
+  for (const name of ["B's value", "was lost"]) await question(2).getByRole("checkbox", { name }).check();
+  await question(2).getByRole("button", { name: "Run it" }).click();
+  await question(3).getByRole("slider").press("End");
+
+  await expect.poll(() => lms.records["ada"]?.["cmi.core.lesson_status"]).toBe("completed");
+  expect(Number(lms.records["ada"]?.["cmi.core.score.raw"])).toBeCloseTo(66.7, 0);
+  expect(lms.report("ada", "student_response")).toEqual({ 0: "correct", 1: "wrong/b+c", 2: "correct" });
+});
