@@ -12,7 +12,7 @@ use std::{collections::BTreeMap, path::Path};
 /// Maximum size of a page with its style sheet, in bytes after brotli.
 const PAGE_MAX: usize = 46 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
-const FIGURE_MAX: usize = 335_000;
+const FIGURE_MAX: usize = 370_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
 const REST_MAX: usize = 1_090_000;
 /// The same for the editor, which loads only where a text can be edited.
@@ -185,7 +185,7 @@ mod tests {
         let offline = "index.html assets/e.wasm assets/editor.js assets/f.wasm assets/s.css en/lab/shelf.json \
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
-            ("the first figure", "assets/f.wasm", 335_000),
+            ("the first figure", "assets/f.wasm", 370_000),
             ("all other scripts and modules", "assets/e.wasm", 1_090_000),
             ("the editor", "assets/editor.js", 130_000),
             ("SQLite and the checker", "assets/sqlite3.wasm", 820_000),

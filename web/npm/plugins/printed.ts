@@ -66,7 +66,7 @@ function passage(part: Passage): Element {
     case "table":
       return element(
         "table",
-        { style: `${PASSAGE};border-collapse:collapse` },
+        { style: `${PASSAGE};display:block;overflow-x:auto;overflow-wrap:normal;border-collapse:collapse` },
         element("tbody", {}, ...part.rows.map(tableRow)),
       );
   }

@@ -323,6 +323,10 @@ impl Host for BarePage {
     fn timeline(&self, timeline: Timeline<'_>) -> Html {
         html! { <pre data-timeline={timeline.name.to_owned()} /> }
     }
+
+    fn axis(&self, _: &str, _: &[(String, String)]) -> fencelab_diagram::layout::FigureAxis {
+        fencelab_diagram::layout::FigureAxis::default()
+    }
 }
 
 /// Clicks these elements of a question on a bare page. Returns whether it's right then, and which timeline it shows.
@@ -332,7 +336,6 @@ async fn answered(kind: &Kind<String>, clicks: &[&str]) -> (bool, Option<String>
         name: "bare".to_owned(),
         questions: vec![Question::new("late", kind.clone())],
         heading: "h3",
-        axis: fencelab_diagram::layout::FigureAxis::default(),
         shows_text: false,
         is_still: false,
         host: Box::new(BarePage),

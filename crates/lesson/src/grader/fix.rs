@@ -38,7 +38,7 @@ impl FixRules<'_> {
         Err(Words { zh, en })
     }
 
-    fn check_in(&self, with: &Document, lang: Lang) -> Result<(), String> {
+    pub(crate) fn check_in(&self, with: &Document, lang: Lang) -> Result<(), String> {
         let programs = [self.without, with]
             .map(|text| text.program.clone().or_else(|| program_of(&text.parsed)));
         let [Some(given), Some(own)] = programs else {

@@ -21,6 +21,8 @@ pub enum Objection {
     IgnoresLock(String),
     /// It rests on a longer lease, or on one that never expires. This sentence says which.
     AvoidsExpiry(String),
+    /// It does other work than the exercise, or has other faults. This sentence says which.
+    OtherStory(String),
 }
 
 impl Objection {
@@ -43,7 +45,9 @@ impl Objection {
             Self::Unproved(what) => say!(lang,
                 zh: "这一次可以，但换个次序仍可能出现：{what}。",
                 en: "It works in this run, but another order may still lead to: {what}."),
-            Self::IgnoresLock(sentence) | Self::AvoidsExpiry(sentence) => sentence.clone(),
+            Self::IgnoresLock(sentence)
+            | Self::AvoidsExpiry(sentence)
+            | Self::OtherStory(sentence) => sentence.clone(),
         }
     }
 }

@@ -9,6 +9,7 @@ use fencelab::{
     Run,
     time::Ms,
     timeline::{Parsed, parse},
+    wording::Lang,
 };
 
 /// A timeline, ready to be compared with another.
@@ -91,6 +92,21 @@ impl Story {
             rest.extend([kept, "\n"]);
         }
         rest
+    }
+
+    /// Checks that it has no fault that the given stories lack. A crash can keep a harmful step from running.
+    pub fn check_adds_no_fault(&self, given: [&Self; 2], lang: Lang) -> Result<(), Objection> {
+        let own = self.all_topics();
+        let given = given.map(Self::all_topics);
+        let is_added = |step: &&Step| {
+            let lacks =
+                |topics: &Vec<Topic>| count(&own, step.topic()) > count(topics, step.topic());
+            matches!(step.what, What::Trouble(_)) && given.iter().all(lacks)
+        };
+        match self.steps.iter().rfind(is_added) {
+            Some(step) => Err(Objection::OtherStory(step.is_new(lang))),
+            None => Ok(()),
+        }
     }
 
     fn steps_of(&self, line: &Bare) -> impl Iterator<Item = &Step> {

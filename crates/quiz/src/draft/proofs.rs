@@ -51,8 +51,8 @@ pub fn take(nodes: &mut Vec<Node>) -> Result<Vec<DraftProof>, Mistake> {
                     return Err(Mistake::new(
                         line,
                         bilingual!(
-                            zh: "一道题只有一段证明或时间线。第二段如果是改法，要写成`timeline fix`或`program fix`；如果是动手题的解法，要写成`timeline solution`",
-                            en: "a question has one proof or timeline. A fix's begins with `timeline fix` or `program fix`, and an exercise's solution with `timeline solution`",
+                            zh: "一道题只有一段证明或时间线。如果这是下一道题，请用标题（## …）开头。第二段如果是改法，要写成`timeline fix`或`program fix`；如果是动手题的解法，要写成`timeline solution`",
+                            en: "a question has one proof or timeline, so begin the next question with a heading (## …). A fix's begins with `timeline fix` or `program fix`, and an exercise's solution with `timeline solution`",
                         ),
                     ));
                 }

@@ -128,9 +128,14 @@ fn unknown(Word { name, value }: &Word, known: &[&str]) -> Words {
         );
     }
     let with_values: Vec<&str> = known.iter().copied().filter(|name| *name != "editable").collect();
+    let Words { zh, en } = if known.contains(&"editable") {
+        bilingual!(zh: "，还可以只写`editable`", en: ", and `editable`")
+    } else {
+        Words::default()
+    };
     let known = with_values.join(", ");
     bilingual!(
-        zh: "没有叫`{name}`的属性。这个代码块可以写{known}，写法是`名字=值`。值里有空格时，两头都要加引号",
-        en: "there is no attribute `{name}`. This block takes {known}, each as `name=value`. A value with spaces needs quotes at both ends",
+        zh: "没有叫`{name}`的属性。这个代码块可以写{known}，写法是`名字=值`{zh}。值里有空格时，两头都要加引号",
+        en: "there is no attribute `{name}`. This block takes {known}, each as `name=value`{en}. A value with spaces needs quotes at both ends",
     )
 }

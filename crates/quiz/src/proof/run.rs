@@ -75,6 +75,7 @@ impl Prover<'_> {
 pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<(), Flaw> {
     let is_met =
         holds(timeline, expects).map_err(|error| Flaw::unreadable(Spot::Whole, error.message))?;
+    check_names(timeline, expects)?;
     let message = match (is_right, is_met) {
         (true, true) | (false, false) => return Ok(()),
         (true, false) => {
@@ -90,6 +91,19 @@ pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<(),
         ),
     };
     Err(Flaw::unproved(Spot::Whole, message))
+}
+
+/// An expectation with a misspelt name would be false for that reason alone.
+fn check_names(timeline: &str, expects: &str) -> Result<(), Flaw> {
+    let both = Document::parse(&format!("{timeline}\n{expects}"));
+    let known = parse(timeline).timeline.cast.clients;
+    match both.parsed.timeline.cast.clients.iter().find(|name| !known.contains(name)) {
+        Some(name) => Err(Flaw::unreadable(
+            Spot::Whole,
+            bilingual!(zh: "时间线里没有{name}：请检查拼写", en: "the timeline has no {name}: check the spelling"),
+        )),
+        None => first_diagnostic(&both).map_or(Ok(()), Err),
+    }
 }
 
 pub fn sentence_of_prediction() -> Words {

@@ -77,6 +77,7 @@ fn a_slip_in_a_prediction_is_a_mistake() {
         (" `expect A accepted`", "", "[x]", "ends with an expectation"),
         ("`expect A accepted`", "`expct A accepted`", "[x]", "ends with an expectation"),
         ("expect A accepted", "expect C accepted", "[x]", "expect C accepted"),
+        ("expect A rejected stale", "expect L holder = Anne", "[ ]", "Anne"),
         ("It's accepted. ", "", "[x]", "this option is empty"),
         ("B acquire", "B acquire -> denied", "denied", "Expected: the lock service denies it"),
         ("B acquire", "B aquire", "aquire", "aquire"),
@@ -130,7 +131,18 @@ fn an_exercise_refuses_cheats_but_not_other_answers() {
         &fenced.replace("pause 15s", "pause 11s"),
     ));
 
+    let retried = "store S = 0\n0s A write +30 reply lost\n2s A retry\n";
+    let with_key = retried.replace("= 0", "= 0  accepts key once").replace("+30", "+30 key \"k\"");
+    let to_pay_once = change(&exercise(retried, "expect effect-doubled holds", &with_key));
+
     for (exercise, piece, by, counts) in [
+        (&to_pay_once, retried, with_key.replace("\"k\"", "\"mine\"").as_str(), true),
+        (&to_pay_once, retried, with_key.replace("+30", "+0").as_str(), false),
+        (&to_pay_once, "= 0", "= 0  accepts key once", false),
+        (&to_pay_once, "reply lost", "lost", false),
+        (&to_pay_once, "2s A", "1s A crash 5s\n2s A", false),
+        (&to_fix, "any", "key once", false),
+        (&to_fix, "any", "token > seen watermark null", false),
         (&to_break, "90\"", "90\" delay 20s", true),
         (&to_break, "95\"", "95\"\n15s A write \"again\"", false),
         (&to_break, "95\"", "95\"\n15s C write \"c\"", false),
@@ -149,6 +161,11 @@ fn an_exercise_refuses_cheats_but_not_other_answers() {
         let grade = exercise.grade(&text, Lang::En);
         assert_eq!(grade.is_right(), counts, "{text}\n{grade:?}");
     }
+    let buttons = to_fix.controls.versions.iter().map(|version| &version.timeline);
+    assert_eq!(
+        Vec::from_iter(buttons.filter(|text| to_fix.grade(text, Lang::En).is_right())),
+        [&fenced]
+    );
     assert!(to_fix.controls.is_choice());
 }
 
@@ -160,6 +177,11 @@ fn an_exercise_that_cannot_be_solved_as_written_is_a_mistake() {
         (exercise(&fenced, NOTHING_LOST, &fenced), "```timeline", "meets its goals already"),
         (exercise(LATE, "", &fenced), "```timeline", "has no goal"),
         (exercise(LATE, "expect C accepted", &fenced), "expect C", "C"),
+        (
+            exercise(LATE, NOTHING_LOST, &LATE.replace("any", "key once")),
+            "solution",
+            "No write is accepted",
+        ),
         (exercise(LATE, NOTHING_LOST, &short), "solution", "another order may still lead to"),
         (exercise(LATE, NOTHING_LOST, &fenced).replace("Change it.", ""), "```timeline", "no task"),
         (format!("Change it.\n```timeline\n{LATE}```"), "Change", "no solution"),

@@ -6,6 +6,7 @@ use super::{
     plan::{derived, explored},
 };
 use crate::{
+    bilingual,
     grader::{
         Objection,
         orders::{Unproved, asks_for_harm, properties_to_explore, says_holds, unproved},
@@ -19,7 +20,8 @@ use crate::{
 };
 use fencelab::{
     explore::{Explorer, Options},
-    timeline::ast::FinalClaim,
+    sim::EventKind,
+    timeline::{ast::FinalClaim, parse},
     wording::Lang,
 };
 
@@ -86,6 +88,15 @@ impl Change {
             return Err(SolutionFlaw::Refused(reason));
         }
 
+        if self.is_about_every_order()
+            && accepts_a_write(&self.timeline)
+            && !accepts_a_write(&self.solution)
+        {
+            let reason =
+                bilingual!(zh: "没有一次写入被接受。", en: "No write is accepted any more.");
+            return Err(SolutionFlaw::Refused(reason));
+        }
+
         // The grader gives a reader's text the benefit of the doubt, but a solution has to be proved.
         let options = Options { states_max: TYPED_STATES_MAX, ..Options::default() };
         match unproved(&self.solution, claims, Explorer::new(options)) {
@@ -96,6 +107,11 @@ impl Change {
             }))),
         }
     }
+}
+
+fn accepts_a_write(text: &str) -> bool {
+    let events = fencelab::run(&parse(text).timeline).events;
+    events.iter().any(|event| matches!(event.kind, EventKind::WriteAccepted { .. }))
 }
 
 /// Of the lines that the solution leaves alone, those that the task is about.

@@ -3,7 +3,7 @@
 use super::exercise::{Change, ChangeKind};
 use crate::{
     grader::{
-        Objection, Outcome,
+        FixRules, Objection, Outcome,
         lease::{Leases, only_postpones},
         orders::{self, Unproved},
         story::{Story, check_lines_stay},
@@ -62,6 +62,11 @@ impl Change<String> {
             // An author may want to show just what a longer lease does.
             objection = self.check_lease(text, lang).err();
             objection.take_if(|_| self.check_lease(&self.solution, lang).is_err());
+        }
+        if is_met && objection.is_none() && self.kind == ChangeKind::Fix {
+            // The solution may itself change the work, as when only the first write is to count.
+            objection = self.check_work(text, lang).err();
+            objection.take_if(|_| self.check_work(&self.solution, lang).is_err());
         }
         Grade {
             goals,
@@ -133,7 +138,7 @@ impl Change<String> {
         let may_add_work = self.kind != ChangeKind::Break
             && orders::properties_to_explore(&claims).next().is_some();
         if offered.is_none() && !may_add_work {
-            own = self.without_added_work(&start, &solution, &own)?;
+            own = self.without_added_work(&start, &solution, &own, lang)?;
         }
         if is_to_break {
             check_break(&start, &solution, &own, lang)
@@ -160,10 +165,13 @@ impl Change<String> {
         start: &Story,
         solution: &Story,
         own: &Story,
+        lang: Lang,
     ) -> Result<Story, Objection> {
         let rest = own.without_added_work([start, solution]);
         if holds(&rest, &self.goal) != Ok(true) {
-            return Err(Objection::NotOffered);
+            return Err(Objection::OtherStory(say!(lang,
+                zh: "目标是靠你加的写入或任务达到的：请只用题目里已有的。",
+                en: "It takes a write or a job that you've added: use only those of the exercise.")));
         }
         Ok(Story::of_text(&rest))
     }
@@ -183,12 +191,24 @@ impl Change<String> {
         if needs_more && own.is_retimed(start) {
             return Err(Objection::OnlyTimes);
         }
+        if self.controls.find(own.parsed.text()).is_none() {
+            own.check_adds_no_fault([start, solution], lang)?;
+        }
         let explorer =
             Explorer::new(Options { states_max: TYPED_STATES_MAX, ..Options::default() });
         match orders::unproved(own.parsed.text(), claims, explorer) {
             Some(Unproved::Happens(property)) => Err(Objection::in_another_order(property, lang)),
             Some(Unproved::Stopped(..)) | None => Ok(()),
         }
+    }
+
+    /// A store that rejects every write loses none, so a repair has to keep the work, as the fix of a claim does.
+    fn check_work(&self, text: &str, lang: Lang) -> Result<(), Objection> {
+        let without = Document::parse(&self.timeline);
+        // `check_lease` has judged the lease.
+        let rules =
+            FixRules { without: &without, short_pauses: false, needs_lock: false, has_limit: true };
+        rules.check_in(&Document::parse(text), lang).map_err(Objection::OtherStory)
     }
 
     /// Checks that a repair's lease still expires, and that it meets the goal with the exercise's lease, too.

@@ -34,7 +34,9 @@ pub fn unsolved(state: &ExerciseState, grade: &Grade, lang: Lang) -> [String; 2]
         Some(_) if !grade.is_met() => None,
         Some(Objection::NotOffered) => Some(words.not_offered.to_owned()),
         Some(Objection::OnlyTimes) => Some(words.only_times.to_owned()),
-        Some(Objection::IgnoresLock(why) | Objection::AvoidsExpiry(why)) => Some(why.clone()),
+        Some(
+            Objection::IgnoresLock(why) | Objection::AvoidsExpiry(why) | Objection::OtherStory(why),
+        ) => Some(why.clone()),
         Some(Objection::Unproved(harm)) => {
             Some(feedback.clone().unwrap_or_else(|| format!("{}{harm}", words.unproved)))
         }
