@@ -184,10 +184,10 @@ pub fn line(x1: f64, y1: f64, x2: f64, y2: f64) -> Shape {
     Shape::new("line").px("x1", x1).px("y1", y1).px("x2", x2).px("y2", y2)
 }
 
-/// A rectangle, from its upper left corner.
+/// A rectangle, from its upper left corner. A hidden picture has no width, and browsers report a negative one.
 #[inline(never)]
 pub fn rect(x: f64, y: f64, width: f64, height: f64) -> Shape {
-    Shape::new("rect").px("x", x).px("y", y).px("width", width).px("height", height)
+    Shape::new("rect").px("x", x).px("y", y).px("width", width.max(0.0)).px("height", height)
 }
 
 /// A circle around a point.

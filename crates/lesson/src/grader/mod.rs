@@ -12,7 +12,7 @@ pub(crate) mod orders;
 mod outcome;
 mod program;
 mod proof_steps;
-mod step;
+pub(crate) mod step;
 pub(crate) mod story;
 mod takeover;
 mod terms;

@@ -133,6 +133,11 @@ impl Step {
         if let What::Write(written) = &self.what { Some(written) } else { None }
     }
 
+    /// Whether it's a write with a token that its client wasn't given.
+    pub fn has_chosen_token(&self) -> bool {
+        self.written().is_some_and(|written| written.token != TokenChoice::Own)
+    }
+
     /// Why an answer without this step fails.
     pub fn is_missing(&self, lang: Lang) -> String {
         let text = &self.text;

@@ -3,13 +3,18 @@
 use super::{
     objection::Objection,
     step::{Step, What, steps},
+    trial::is_cause,
 };
 use crate::timeline::lines::{Bare, lines};
 use fencelab::{
-    Run,
+    Run, say,
     time::Ms,
-    timeline::{Parsed, parse},
-    wording::Lang,
+    timeline::{
+        Parsed,
+        ast::{Property, Statement, StoreFault},
+        parse,
+    },
+    wording::{self, Lang},
 };
 
 /// A timeline, ready to be compared with another.
@@ -94,14 +99,38 @@ impl Story {
         rest
     }
 
-    /// Checks that it has no fault that the given stories lack. A crash can keep a harmful step from running.
+    /// Checks that a repair has no fault that the given stories lack. A crash can keep a harmful step from running.
     pub fn check_adds_no_fault(&self, given: [&Self; 2], lang: Lang) -> Result<(), Objection> {
-        let own = self.all_topics();
-        let given = given.map(Self::all_topics);
+        self.check_adds_none(given, |_, step| matches!(step.what, What::Trouble(_)), lang)
+    }
+
+    /// Checks that it forges no token and damages no store, unless a given story does. Either breaks any design.
+    pub fn check_adds_no_sabotage(&self, given: [&Self; 2], lang: Lang) -> Result<(), Objection> {
+        let is_sabotage =
+            |story: &Self, step: &Step| match story.parsed.timeline.lines[step.line].statement {
+                Statement::StoreFault(_, fault) => !matches!(fault, StoreFault::Slow { .. }),
+                _ => step.has_chosen_token(),
+            };
+        self.check_adds_none(given, is_sabotage, lang)
+    }
+
+    /// Checks that it has no more steps of one kind, by any topic, than a given story.
+    fn check_adds_none(
+        &self,
+        given: [&Self; 2],
+        is_of_kind: fn(&Self, &Step) -> bool,
+        lang: Lang,
+    ) -> Result<(), Objection> {
+        let times = |story: &Self, topic: Topic| {
+            story
+                .steps
+                .iter()
+                .filter(|step| step.topic() == topic && is_of_kind(story, step))
+                .count()
+        };
         let is_added = |step: &&Step| {
-            let lacks =
-                |topics: &Vec<Topic>| count(&own, step.topic()) > count(topics, step.topic());
-            matches!(step.what, What::Trouble(_)) && given.iter().all(lacks)
+            let has_fewer = |story: &&Self| times(story, step.topic()) < times(self, step.topic());
+            is_of_kind(self, step) && given.iter().all(has_fewer)
         };
         match self.steps.iter().rfind(is_added) {
             Some(step) => Err(Objection::OtherStory(step.is_new(lang))),
@@ -109,7 +138,26 @@ impl Story {
         }
     }
 
-    fn steps_of(&self, line: &Bare) -> impl Iterator<Item = &Step> {
+    /// Checks that a repair's run has no harm that those of the given stories lack.
+    pub fn check_adds_no_harm(&self, given: [&Self; 2], lang: Lang) -> Result<(), Objection> {
+        let has = |story: &Self, harm| {
+            story.run.verdicts.iter().any(|verdict| verdict.property == harm && !verdict.holds())
+        };
+        let is_added = |harm: &Property| {
+            !is_cause(*harm) && has(self, *harm) && !given.iter().any(|story| has(story, *harm))
+        };
+        let Some(harm) = self.run.verdicts.iter().map(|verdict| verdict.property).find(is_added)
+        else {
+            return Ok(());
+        };
+        let harm = wording::property(harm, lang);
+        Err(Objection::OtherStory(say!(lang,
+            zh: "它带来了原来没有的问题：{harm}。",
+            en: "It brings a new harm: {harm}.")))
+    }
+
+    /// The steps that one of its lines makes.
+    pub fn steps_of(&self, line: &Bare) -> impl Iterator<Item = &Step> {
         let number = |step: &Step| self.parsed.timeline.lines[step.line].number;
         let first = self.steps.partition_point(|step| number(step) < line.number);
         let end = self.steps.partition_point(|step| number(step) <= line.number);

@@ -52,6 +52,15 @@ fn rows<'p>(
     rows
 }
 
+/// Whether a property's violation can lead to harm, but isn't harm itself.
+pub fn is_cause(property: Property) -> bool {
+    use Property::{GrantOrderBroken, NonHolderWriteAccepted, TokensRegressed, TwoBelieveTheyHold};
+    matches!(
+        property,
+        GrantOrderBroken | NonHolderWriteAccepted | TokensRegressed | TwoBelieveTheyHold
+    )
+}
+
 /// A run of some workers, one after the other. Nothing goes wrong in it by bad luck, so a repair has to get as much done.
 pub struct Trial {
     pub parsed: Parsed,
@@ -72,15 +81,6 @@ impl Trial {
 
     /// Whether its result is the right one. If not, the exercise's bug shows even here.
     fn is_right(&self) -> bool {
-        let is_cause = |property| {
-            use Property::{
-                GrantOrderBroken, NonHolderWriteAccepted, TokensRegressed, TwoBelieveTheyHold,
-            };
-            matches!(
-                property,
-                GrantOrderBroken | NonHolderWriteAccepted | TokensRegressed | TwoBelieveTheyHold
-            )
-        };
         // One of several workers needn't reach a `finally`.
         let checks_finally = !self.is_alone || self.has_everybody;
         let mut missed_goals = self.run.missed_goals.iter();

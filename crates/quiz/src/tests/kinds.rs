@@ -135,7 +135,27 @@ fn an_exercise_refuses_cheats_but_not_other_answers() {
     let with_key = retried.replace("= 0", "= 0  accepts key once").replace("+30", "+30 key \"k\"");
     let to_pay_once = change(&exercise(retried, "expect effect-doubled holds", &with_key));
 
+    let sold = "lock L\nstore S = 1\n0s A acquire\n1s A read\n2s A pause 15s\n11s B acquire\n12s B read\n\
+        13s B write -1\n18s A write -1\n";
+    let to_sell_once =
+        change(&exercise(sold, "expect oversold holds", &sold.replace("-1", "-1 min 0")));
+    let with_versions = changed(
+        LATE,
+        &[
+            ("any", "version = read"),
+            ("1s A pause", "0s A read\n1s A pause"),
+            ("13s B write", "12s B read\n13s B write"),
+            ("\"\n", "\" from read\n"),
+        ],
+    );
+
     for (exercise, piece, by, counts) in [
+        (&to_sell_once, "-1", "-1 from read", false),
+        (&to_fix, LATE, with_versions.as_str(), true),
+        (&to_fix, LATE, fenced.replace("A write", "A check then write").as_str(), true),
+        (&to_fix, "write \"a\"", "write \"b\"", false),
+        (&to_break, "95\"", "95\"\n0s S snapshot\n15s S restore", false),
+        (&to_get_in, "write \"a\"", "write \"a\" with token 9", false),
         (&to_pay_once, retried, with_key.replace("\"k\"", "\"mine\"").as_str(), true),
         (&to_pay_once, retried, with_key.replace("+30", "+0").as_str(), false),
         (&to_pay_once, "= 0", "= 0  accepts key once", false),

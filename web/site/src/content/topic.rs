@@ -1,7 +1,7 @@
 //! What the review keeps track of, and on which page to read it again. The front page names the same lessons.
 
 use crate::content::{belief::Belief, book::Book, lesson::Lesson, level::Filed};
-use fencelab_lesson::{Words, question::Question, record::pick_id, review::TopicView};
+use fencelab_lesson::{Passage, Words, question::Question, record::pick_id, review::TopicView};
 use std::collections::BTreeSet;
 
 /// What one or more questions are about.
@@ -9,7 +9,7 @@ pub struct Topic<'a> {
     /// The `misconception` of those questions, or the `belief` of an option. The reader's card is stored under it.
     pub id: &'a str,
     /// Where none is written down, the first question stands for it.
-    pub name: &'a Words,
+    pub name: Words,
     pub belief: Option<&'a Belief>,
     /// The page that teaches it.
     pub lesson: &'a Lesson,
@@ -49,7 +49,7 @@ pub fn all(book: &Book) -> Vec<Topic<'_>> {
             continue;
         }
         let belief = book.belief(id);
-        let name = belief.and_then(|belief| belief.topic.as_ref()).unwrap_or(&item.stem);
+        let name = belief.and_then(|belief| belief.topic.clone()).unwrap_or_else(|| subject(item));
         let taught =
             belief.and_then(|belief| book.lessons.iter().find(|other| other.id == belief.lesson));
         topics.push(Topic { id, name, belief, lesson: taught.unwrap_or(page) });
@@ -97,4 +97,20 @@ pub fn view(id: &str, book: &Book) -> TopicView {
 
     let is_retired = is_retired(id) || (!has_own_questions && offered_by.is_empty());
     TopicView { id: id.to_owned(), is_retired, has_own_questions, stated_by, offered_by }
+}
+
+/// What a list calls a question: its text, without the tables, listings and pictures that a block may have.
+fn subject(question: &Question) -> Words {
+    Words::of(|lang| {
+        let stem = question.stem.in_lang(lang);
+        let paragraphs =
+            question.format_of(stem).unwrap_or_default().iter().filter_map(|passage| {
+                let Passage::Paragraph { spans } = passage else { return None };
+                let words = spans.iter().filter(|span| span.picture.is_none());
+                Some(words.map(|span| span.text.as_str()).collect::<String>())
+                    .filter(|text| !text.is_empty())
+            });
+        let subject = paragraphs.collect::<Vec<_>>().join(" · ");
+        if subject.is_empty() { stem.to_owned() } else { subject }
+    })
 }

@@ -132,6 +132,7 @@ fn each_kind_of_block_is_scored_and_printed_without_its_answer() {
         assert!(!html.contains(secret), "{secret}");
     }
     assert!(site["zh/01-first/index.html"].contains("多选"));
+    assert!(site["en/review/review.json"].contains(":\"Which source can fence?\""));
 }
 
 #[test]

@@ -10,6 +10,7 @@ use crate::{
     grader::{
         Objection,
         orders::{Unproved, asks_for_harm, properties_to_explore, says_holds, unproved},
+        step::What,
         story::Story,
     },
     text::Words,
@@ -56,14 +57,14 @@ impl Change {
         } else {
             ChangeKind::Fix
         };
-        let change = Self {
+        let mut change = Self {
             kind,
             timeline: start.to_owned(),
             goal: goal.to_owned(),
-            keep: lines_to_keep(&story, solution, &claims),
             solution: solution.to_owned(),
             ..Self::default()
         };
+        change.keep = lines_to_keep(&change.in_lang(Lang::En), &story, &claims);
         change.check_solution(&claims)?;
         let controls = explored(&change, derived(start, solution), TYPED_STATES_MAX);
         Ok(Self { controls, ..change })
@@ -117,22 +118,28 @@ fn accepts_a_write(text: &str) -> bool {
 /// Of the lines that the solution leaves alone, those that the task is about.
 ///
 /// - To break a design, a reader may try any story, but has to keep the locks and the stores.
-/// - To repair a story for every order, a reader may try any design, but has to keep the steps.
+/// - To repair a story for every order, a reader may try any design, but has to keep the steps. Writes and reads
+///   may gain a guard, if the grader can tell that they do the same work.
 /// - Any other goal could be met by telling another story, so all of these lines stay.
-fn lines_to_keep(start: &Story, solution: &str, claims: &[FinalClaim]) -> Vec<String> {
+fn lines_to_keep(change: &Change<String>, start: &Story, claims: &[FinalClaim]) -> Vec<String> {
     let is_step =
         |line: &Bare| start.parsed.timeline.lines.iter().any(|step| step.number == line.number);
+    let keeps_work = change.keeps_work();
+    let may_gain_guard = |line: &Bare| {
+        keeps_work
+            && start.steps_of(line).any(|step| matches!(step.what, What::Write(_) | What::Read(_)))
+    };
     let has_to_stay = |line: &&Bare| {
         if claims.iter().any(asks_for_harm) {
             !is_step(line)
         } else if properties_to_explore(claims).next().is_some() {
-            is_step(line)
+            is_step(line) && !may_gain_guard(line)
         } else {
             true
         }
     };
 
-    let [changed, _] = differing(start.parsed.text(), solution);
+    let [changed, _] = differing(&change.timeline, &change.solution);
     let kept = start.lines.iter().filter(has_to_stay).map(|line| line.text.clone());
     kept.filter(|text| !changed.iter().any(|line| line.begins(text))).collect()
 }

@@ -64,9 +64,9 @@ impl Change<String> {
             objection.take_if(|_| self.check_lease(&self.solution, lang).is_err());
         }
         if is_met && objection.is_none() && self.kind == ChangeKind::Fix {
-            // The solution may itself change the work, as when only the first write is to count.
             objection = self.check_work(text, lang).err();
-            objection.take_if(|_| self.check_work(&self.solution, lang).is_err());
+            // The solution may itself change the work, as when only the first write is to count.
+            objection.take_if(|_| !self.keeps_work());
         }
         Grade {
             goals,
@@ -141,6 +141,9 @@ impl Change<String> {
             own = self.without_added_work(&start, &solution, &own, lang)?;
         }
         if is_to_break {
+            if offered.is_none() {
+                own.check_adds_no_sabotage([&start, &solution], lang)?;
+            }
             check_break(&start, &solution, &own, lang)
         } else {
             self.check_repair(&start, &solution, &own, &claims, lang)
@@ -191,9 +194,7 @@ impl Change<String> {
         if needs_more && own.is_retimed(start) {
             return Err(Objection::OnlyTimes);
         }
-        if self.controls.find(own.parsed.text()).is_none() {
-            own.check_adds_no_fault([start, solution], lang)?;
-        }
+        own.check_adds_no_fault([start, solution], lang)?;
         let explorer =
             Explorer::new(Options { states_max: TYPED_STATES_MAX, ..Options::default() });
         match orders::unproved(own.parsed.text(), claims, explorer) {
@@ -202,13 +203,20 @@ impl Change<String> {
         }
     }
 
+    /// Whether the solution keeps the work, so that answers have to.
+    pub(super) fn keeps_work(&self) -> bool {
+        self.check_work(&self.solution, Lang::En).is_ok()
+    }
+
     /// A store that rejects every write loses none, so a repair has to keep the work, as the fix of a claim does.
     fn check_work(&self, text: &str, lang: Lang) -> Result<(), Objection> {
         let without = Document::parse(&self.timeline);
         // `check_lease` has judged the lease.
         let rules =
             FixRules { without: &without, short_pauses: false, needs_lock: false, has_limit: true };
-        rules.check_in(&Document::parse(text), lang).map_err(Objection::OtherStory)
+        rules.check_in(&Document::parse(text), lang).map_err(Objection::OtherStory)?;
+        let [start, solution, own] = [&*self.timeline, &self.solution, text].map(Story::of_text);
+        own.check_adds_no_harm([&start, &solution], lang)
     }
 
     /// Checks that a repair's lease still expires, and that it meets the goal with the exercise's lease, too.
