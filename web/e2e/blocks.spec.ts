@@ -22,7 +22,7 @@ test("a prediction, checkboxes and an exercise reach the grade and the report", 
   lms.files = unzipSync(readFileSync(join(lessons, "site/en/scorm/01-first.zip")));
 
   const frame = await lms.launch(page);
-  const question = (number: number) => frame.locator(`[data-item=01-first-q${number}]`);
+  const question = (number: number) => frame.locator(`[data-item="01-first-q${number}"]`);
   await question(1).getByRole("radio", { name: "It's accepted" }).check();
   await question(1).getByRole("button", { name: "Run it" }).click();
   await expect(question(1).locator("fencelab-timeline")).toHaveAttribute("data-awake");

@@ -37,12 +37,12 @@ test("a Chinese reader on a phone gets from the menu to a live figure and quiz",
   await page.locator("summary", { hasText: "Teach" }).click();
   await page.getByRole("link", { name: "In your own page" }).first().click();
 
-  const figure = page.locator("main > fencelab-timeline");
+  const figure = page.locator("main > fencelab-timeline").first();
   await figure.scrollIntoViewIfNeeded();
   await figure.getByRole("slider").press("Home");
   await expect(figure.locator("[data-outcome]")).toHaveAttribute("data-outcome", "in-order");
 
-  const quiz = page.locator("fencelab-quiz");
+  const quiz = page.locator("fencelab-quiz").first();
   await quiz.scrollIntoViewIfNeeded();
   await expect(quiz).toHaveAttribute("data-awake");
   await quiz.getByRole("radio", { name: /Nobody can get in between/ }).check();
