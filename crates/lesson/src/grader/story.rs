@@ -3,7 +3,6 @@
 use super::{
     objection::Objection,
     step::{Step, What, steps},
-    trial::is_cause,
 };
 use crate::timeline::lines::{Bare, lines};
 use fencelab::{
@@ -178,6 +177,15 @@ impl Story {
     fn all_topics(&self) -> Vec<Topic<'_>> {
         self.lines.iter().flat_map(|line| self.topics(line)).collect()
     }
+}
+
+/// Whether a property's violation can lead to harm, but isn't harm itself.
+pub fn is_cause(property: Property) -> bool {
+    use Property::{GrantOrderBroken, NonHolderWriteAccepted, TokensRegressed, TwoBelieveTheyHold};
+    matches!(
+        property,
+        GrantOrderBroken | NonHolderWriteAccepted | TokensRegressed | TwoBelieveTheyHold
+    )
 }
 
 fn count(topics: &[Topic], topic: Topic) -> usize {

@@ -1,6 +1,9 @@
 //! Runs a program's workers one after the other, to see whether a repair still gets the work done.
 
-use super::unlocked::{Sent, sent_writes};
+use super::{
+    story::is_cause,
+    unlocked::{Sent, sent_writes},
+};
 use fencelab::{
     Run,
     ids::{RowId, StoreId, Value},
@@ -8,7 +11,7 @@ use fencelab::{
     say,
     sim::{Change, EventKind},
     store::{Policy, Reason},
-    timeline::{Parsed, ast::Property, parse},
+    timeline::{Parsed, parse},
     wording::Lang,
 };
 use std::collections::BTreeMap;
@@ -50,15 +53,6 @@ fn rows<'p>(
     rows.retain(|(store, _), _| stores.iter().any(|it| it == store));
     rows.values_mut().for_each(Vec::dedup);
     rows
-}
-
-/// Whether a property's violation can lead to harm, but isn't harm itself.
-pub fn is_cause(property: Property) -> bool {
-    use Property::{GrantOrderBroken, NonHolderWriteAccepted, TokensRegressed, TwoBelieveTheyHold};
-    matches!(
-        property,
-        GrantOrderBroken | NonHolderWriteAccepted | TokensRegressed | TwoBelieveTheyHold
-    )
 }
 
 /// A run of some workers, one after the other. Nothing goes wrong in it by bad luck, so a repair has to get as much done.
