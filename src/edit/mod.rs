@@ -7,6 +7,7 @@ mod insert;
 pub mod options;
 pub mod reschedule;
 pub mod suggestion;
+pub mod taps;
 pub mod track;
 
 pub use insert::{delete, duplicate, insert};

@@ -5,7 +5,7 @@ mod words;
 use crate::{
     Run,
     client::Belief,
-    ids::{ClientId, LockId, StoreId},
+    ids::{Cast, ClientId, LockId, RowId, StoreId},
     sim::{Event, EventKind, Moment, Place},
     store::Row,
     time::Ms,
@@ -33,10 +33,8 @@ pub struct Suggestion {
 /// The kinds of suggestions.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum SuggestionKind {
-    /// In a client's lane: the client acquires a lock.
+    /// The client acquires a lock.
     Acquire,
-    /// In a lock's lane: a client acquires the lock.
-    ClientAcquires,
     /// In a lock's lane: a new client acquires the lock.
     NewClientAcquires,
     /// The client does a job for 5 s.
@@ -45,10 +43,8 @@ pub enum SuggestionKind {
     Renew,
     /// The client releases the lock.
     Release,
-    /// In a client's lane: the client writes.
+    /// The client writes.
     Write,
-    /// In a store's lane: a client writes.
-    ClientWrites,
     /// The client checks whether it still holds the lock, and then writes.
     CheckThenWrite,
     /// The client tells the store its token.
@@ -76,9 +72,6 @@ pub enum SuggestionKind {
 /// Maximum number of suggestions in a client's lane.
 pub const SUGGESTIONS_MAX: usize = 12;
 
-/// Maximum number of other clients suggested in the lane of a lock or store.
-const CLIENTS_MAX: usize = 3;
-
 /// Maximum number of locks to acquire, and of stores to write to, suggested in a client's lane.
 const CHOICES_MAX: usize = 2;
 
@@ -92,7 +85,7 @@ pub fn suggestions(parsed: &Parsed, run: &Run, place: Place, at: Ms) -> Vec<Sugg
     let scene = Scene {
         timeline: &parsed.timeline,
         past: run.events.get(..past).unwrap_or_default(),
-        moment: run.moment(at),
+        moment: &run.moment(at),
     };
     match place {
         Place::Client(client) => scene.of_client(client),
@@ -102,10 +95,18 @@ pub fn suggestions(parsed: &Parsed, run: &Run, place: Place, at: Ms) -> Vec<Sugg
 }
 
 /// The state at that moment.
-struct Scene<'a> {
-    timeline: &'a Timeline,
-    past: &'a [Event],
-    moment: Moment,
+pub(super) struct Scene<'a> {
+    pub timeline: &'a Timeline,
+    pub past: &'a [Event],
+    pub moment: &'a Moment,
+}
+
+/// A name for a new client: the first letter that nothing else uses.
+pub(super) fn free_letter(cast: &Cast) -> Option<String> {
+    let is_free = |name: &String| {
+        !cast.clients.contains(name) && !cast.locks.contains(name) && !cast.stores.contains(name)
+    };
+    ('A'..='Z').map(String::from).find(is_free)
 }
 
 impl Scene<'_> {
@@ -123,8 +124,7 @@ impl Scene<'_> {
         let granted = self.latest_grant(client).filter(|_| !crashed);
         let held = granted.filter(|(_, belief)| belief.holds);
         let asks = self.locks().filter(|lock| !crashed && !self.believes(client, *lock));
-        let asks =
-            asks.take(CHOICES_MAX).map(|lock| self.acquires(SuggestionKind::Acquire, client, lock));
+        let asks = asks.take(CHOICES_MAX).map(|lock| self.acquires(client, lock));
         let stores: Vec<StoreId> = self.stores().filter(|_| !crashed).take(CHOICES_MAX).collect();
         let first_store = stores.first().copied();
         let is_cut_off = self.is_cut_off(client);
@@ -140,15 +140,14 @@ impl Scene<'_> {
         // A client that has never had a lock writes without a token.
         let write_lock = granted.map_or(LockId(0), |(lock, _)| lock);
         let writes = stores.iter();
-        suggestions.extend(
-            writes.map(|store| self.writes(SuggestionKind::Write, client, *store, write_lock)),
-        );
+        suggestions.extend(writes.map(|store| self.writes(client, *store, write_lock)));
         if let Some(store) = first_store {
             if self.has_read(client, store) {
                 let write = self.write_from_read(client, store, write_lock);
                 suggestions.push(does(SuggestionKind::Write, &write));
             }
-            suggestions.push(does(SuggestionKind::Read, &self.read(store)));
+            suggestions
+                .push(does(SuggestionKind::Read, &self.read(store, self.first_row_id(store))));
         }
         if runs {
             suggestions.push(does(SuggestionKind::Pause, "pause 5s"));
@@ -186,14 +185,6 @@ impl Scene<'_> {
         let whole = self.timeline.whole(lock);
         let mut suggestions = Vec::new();
         if self.locks().any(|it| it == lock) {
-            let holder = self.moment.grant(lock).map(|grant| grant.holder);
-            let asks = self.clients().filter(|client| {
-                holder != Some(*client) && !self.believes(*client, lock) && self.reacts(*client)
-            });
-            let asks = asks.take(CLIENTS_MAX);
-            suggestions.extend(
-                asks.map(|client| self.acquires(SuggestionKind::ClientAcquires, client, lock)),
-            );
             suggestions.extend(self.new_client_acquires(lock));
         }
         if lock == whole {
@@ -226,12 +217,7 @@ impl Scene<'_> {
 
     fn of_store(&self, store: StoreId) -> Vec<Suggestion> {
         let Some(spec) = self.timeline.stores.get(store.index()) else { return Vec::new() };
-        let granted = self.clients().filter(|client| self.reacts(*client));
-        let granted = granted.filter_map(|client| Some((client, self.latest_grant(client)?.0)));
-        let writes = granted.take(CLIENTS_MAX);
-        let mut suggestions: Vec<Suggestion> = writes
-            .map(|(client, lock)| self.writes(SuggestionKind::ClientWrites, client, store, lock))
-            .collect();
+        let mut suggestions = Vec::new();
         if self.any(|kind| matches!(kind, EventKind::StoreFault { store: it, fault: StoreFault::Snapshot } if *it == store)) {
             suggestions.push(self.store_fault(store, StoreFault::Restore { raising: false }));
         }
@@ -246,19 +232,15 @@ impl Scene<'_> {
 
     // ---- what is true at the moment
 
-    fn clients(&self) -> impl Iterator<Item = ClientId> + use<> {
-        (0..).map(ClientId).take(self.timeline.cast.clients.len())
-    }
-
     /// The locks that can be acquired. Half of a lock can't be reached unless the lock is split.
-    fn locks(&self) -> impl Iterator<Item = LockId> + Clone + '_ {
+    pub(super) fn locks(&self) -> impl Iterator<Item = LockId> + Clone + '_ {
         let all = (0..).map(LockId).zip(&self.timeline.locks);
         let open = all.filter(|(_, spec)| spec.half_of.is_none_or(|whole| self.is_split(whole)));
         open.map(|(lock, _)| lock)
     }
 
     /// The stores that clients write to directly, not through a gateway.
-    fn stores(&self) -> impl Iterator<Item = StoreId> + '_ {
+    pub(super) fn stores(&self) -> impl Iterator<Item = StoreId> + '_ {
         let behind = |store| {
             let forwards = self.timeline.stores.iter().filter_map(|spec| spec.forwards);
             forwards.into_iter().any(|forward| forward.to == store)
@@ -270,14 +252,9 @@ impl Scene<'_> {
         self.moment.belief(client, lock).is_some_and(|belief| belief.holds)
     }
 
-    /// Whether the client carries out statements, now or when it resumes.
-    fn reacts(&self, client: ClientId) -> bool {
-        self.moment.crashed_until(client).is_none()
-    }
-
     /// The lock that the client would write under: one that it believes it holds, or the last one
     /// that it held.
-    fn latest_grant(&self, client: ClientId) -> Option<(LockId, Belief)> {
+    pub(super) fn latest_grant(&self, client: ClientId) -> Option<(LockId, Belief)> {
         let locks = (0..).map(LockId).take(self.timeline.locks.len());
         let beliefs = locks.filter_map(|lock| Some((lock, self.moment.belief(client, lock)?)));
         beliefs.max_by_key(|(_, belief)| (belief.holds, belief.grant))
@@ -291,11 +268,14 @@ impl Scene<'_> {
     }
 
     /// The row that suggested writes go to.
-    fn first_row(&self, store: StoreId) -> Row {
+    fn first_row_id(&self, store: StoreId) -> RowId {
         let spec = self.timeline.stores.get(store.index());
         let rows = spec.and_then(|spec| spec.rows.as_ref());
-        let row = rows.and_then(|rows| rows.first()).copied().unwrap_or_default();
-        self.moment.row(store, row)
+        rows.and_then(|rows| rows.first()).copied().unwrap_or_default()
+    }
+
+    fn first_row(&self, store: StoreId) -> Row {
+        self.moment.row(store, self.first_row_id(store))
     }
 
     fn any(&self, wanted: impl Fn(&EventKind) -> bool) -> bool {
@@ -316,7 +296,7 @@ impl Scene<'_> {
     }
 
     /// Whether the client has a last write to retry. A crash forgets it.
-    fn has_written(&self, client: ClientId) -> bool {
+    pub(super) fn has_written(&self, client: ClientId) -> bool {
         self.latest(|kind| match *kind {
             EventKind::WriteSent { request, .. } if request.client == client => Some(true),
             EventKind::Crashed { client: it, .. } if it == client => Some(false),
@@ -325,7 +305,7 @@ impl Scene<'_> {
     }
 
     /// Whether the client has read from this store, and hasn't written or crashed since.
-    fn has_read(&self, client: ClientId, store: StoreId) -> bool {
+    pub(super) fn has_read(&self, client: ClientId, store: StoreId) -> bool {
         self.latest(|kind| match *kind {
             EventKind::ReadServed { client: it, store: from, .. } if it == client => {
                 Some(from == store)

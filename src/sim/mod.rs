@@ -7,6 +7,7 @@
 
 mod ask;
 mod carry;
+mod counters;
 mod faults;
 mod job;
 mod line_runner;
@@ -33,6 +34,7 @@ pub use trace::{Event, EventId};
 #[doc(hidden)]
 pub use {
     ask::LockRequest,
+    counters::next_tokens,
     moment::Moment,
     pending::Task,
     record::{Cause, LineFacts, Recorder},

@@ -1,6 +1,9 @@
 //! A snapshot of all clients, locks and stores at one moment of a run.
 
-use super::trace::{Change, Event};
+use super::{
+    state,
+    trace::{Change, Event},
+};
 use crate::{
     client::Belief,
     ids::{ClientId, LockId, RowId, StoreId},
@@ -8,6 +11,7 @@ use crate::{
     rows::Rows,
     store::Row,
     time::Ms,
+    timeline::ast::Timeline,
 };
 use litemap::LiteMap;
 
@@ -105,6 +109,22 @@ impl Moment {
     #[must_use]
     pub fn row(&self, store: StoreId, row: RowId) -> Row {
         self.rows.get(store, row).copied().unwrap_or_default()
+    }
+
+    /// The same with the watermark that an untouched row has, too: its store's first, or the one that all rows share.
+    #[must_use]
+    pub fn row_with_watermark(&self, timeline: &Timeline, store: StoreId, row: RowId) -> Row {
+        if let Some(touched) = self.rows.get(store, row) {
+            return *touched;
+        }
+        let untouched = state::store(timeline, store).row(row);
+        let sharer =
+            self.rows().find(|(own, ..)| *own == store && timeline.shares_watermark(store));
+        sharer.map_or(untouched, |(_, _, other)| Row {
+            watermark: other.watermark,
+            null: other.null,
+            ..untouched
+        })
     }
 
     /// All rows that were touched so far.

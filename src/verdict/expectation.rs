@@ -277,7 +277,10 @@ fn at_the_end(
         FinalClaim::Watermark(store, row, token, at) => {
             // A row that nobody has touched has a watermark, too: its store's first.
             let last = || trace.stores.get(store.index()).map(|store| store.row(row));
-            let state = at.map_or_else(|| last().unwrap_or_default(), |_| moment.row(store, row));
+            let state = at.map_or_else(
+                || last().unwrap_or_default(),
+                |_| moment.row_with_watermark(timeline, store, row),
+            );
             let found = state.watermark;
             (found == token, Actual::Watermark(found), None)
         }

@@ -36,6 +36,6 @@ pub use {
     options::{option, way},
     outcome::{cut, outcome_in_short},
     remedy::remedy,
-    state::{client_state, lock_state, place, policy, row_state},
+    state::{place, policy},
     suggestion::suggestion,
 };

@@ -30,9 +30,6 @@ pub fn suggestion(suggestion: &Suggestion, cast: &Cast, lang: Lang) -> String {
         SuggestionKind::Acquire if several => {
             say!(lang, zh: "申请锁{about}", en: "acquire lock {about}")
         }
-        SuggestionKind::ClientAcquires => {
-            say!(lang, zh: "{client}申请锁", en: "{client} acquires the lock")
-        }
         SuggestionKind::NewClientAcquires => {
             say!(lang, zh: "新客户端{client}申请锁", en: "new client {client} acquires the lock")
         }
@@ -40,22 +37,19 @@ pub fn suggestion(suggestion: &Suggestion, cast: &Cast, lang: Lang) -> String {
             say!(lang, zh: "根据读到的值写入", en: "write, based on what it has read")
         }
         SuggestionKind::Write if several => say!(lang, zh: "写入{about}", en: "write to {about}"),
-        SuggestionKind::ClientWrites => say!(lang, zh: "{client}写入", en: "{client} writes"),
         other => fixed(other, lang).to_owned(),
     }
 }
 
 fn fixed(kind: SuggestionKind, lang: Lang) -> &'static str {
     match kind {
-        SuggestionKind::Acquire
-        | SuggestionKind::ClientAcquires
-        | SuggestionKind::NewClientAcquires => {
+        SuggestionKind::Acquire | SuggestionKind::NewClientAcquires => {
             pick!(lang, zh: "申请锁", en: "acquire the lock")
         }
         SuggestionKind::Work => pick!(lang, zh: "执行5秒的任务", en: "do a job for 5 s"),
         SuggestionKind::Renew => pick!(lang, zh: "续期", en: "renew the lease"),
         SuggestionKind::Release => pick!(lang, zh: "释放锁", en: "release the lock"),
-        SuggestionKind::Write | SuggestionKind::ClientWrites => {
+        SuggestionKind::Write => {
             pick!(lang, zh: "写入", en: "write")
         }
         SuggestionKind::CheckThenWrite => {

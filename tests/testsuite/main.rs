@@ -46,6 +46,7 @@ mod slips;
 mod stored_timelines;
 mod stories;
 mod suggestions;
+mod taps;
 mod tidy;
 mod timed_runs;
 mod typed;

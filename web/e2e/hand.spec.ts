@@ -169,12 +169,12 @@ test("between the values at which they change, the outcomes are named", async ({
 test("it plays, faster if asked, and stops at the end", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
   await timeline.show("more");
-  const now = timeline.root.locator(".fl-now");
+  const now = timeline.playhead;
   await timeline.root.getByRole("combobox", { name: "Speed" }).selectOption("400");
   await timeline.button("Play").click();
   await expect(timeline.button("Pause")).toBeVisible();
-  await expect(now).not.toHaveText("the end");
-  await expect(now).toHaveText("the end");
+  await expect(now).not.toHaveAttribute("aria-valuetext", "the end");
+  await expect(now).toHaveAttribute("aria-valuetext", "the end");
   await expect(timeline.button("Play")).toBeVisible();
 });
 
@@ -182,15 +182,15 @@ test("a step pauses the playback, which goes on from there", async ({ page }) =>
   const timeline = await Timeline.open(page, "en");
   await timeline.show("more");
   await timeline.root.getByRole("combobox", { name: "Speed" }).selectOption("50");
-  const now = timeline.root.locator(".fl-now");
+  const now = timeline.playhead;
   await timeline.button("Play").click();
   await timeline.button("Next event").click();
   await expect(timeline.button("Play")).toBeVisible();
-  const stepped = await now.innerText();
+  const stepped = (await now.getAttribute("aria-valuetext")) ?? "";
   await timeline.button("Play").click();
-  await expect(now).not.toHaveText(stepped);
+  await expect(now).not.toHaveAttribute("aria-valuetext", stepped);
   await timeline.button("Pause").click();
-  expect(Number.parseFloat(await now.innerText())).toBeGreaterThan(Number.parseFloat(stepped));
+  expect(Number.parseFloat((await now.getAttribute("aria-valuetext")) ?? "")).toBeGreaterThan(Number.parseFloat(stepped));
 });
 
 test("dragging the bar of a pause moves it, and keeps its length", async ({ page }) => {
@@ -226,7 +226,7 @@ test("who wants less motion gets steps", async ({ page }) => {
   await timeline.button("Play").click();
   const seen = new Set<string>();
   await expect
-    .poll(async () => seen.add((await timeline.root.locator(".fl-now").textContent()) ?? "").has("the end"))
+    .poll(async () => seen.add((await timeline.playhead.getAttribute("aria-valuetext")) ?? "").has("the end"))
     .toBe(true);
   for (const time of seen) expect([...times, "the end"]).toContain(time);
 });

@@ -174,7 +174,7 @@ test("keys of the browser are left to it at the playhead", async ({ page }) => {
   const playhead = timeline.root.getByRole("slider", { name: "Playhead" });
   await playhead.focus();
   await page.keyboard.press("Control+ArrowLeft");
-  await expect(timeline.root.locator(".fl-now")).toHaveText("the end");
+  await expect(timeline.playhead).toHaveAttribute("aria-valuetext", "the end");
   await page.keyboard.press("ArrowLeft");
-  await expect(timeline.root.locator(".fl-now")).not.toHaveText("the end");
+  await expect(timeline.playhead).not.toHaveAttribute("aria-valuetext", "the end");
 });

@@ -153,7 +153,7 @@ export class Timeline {
   }
 
   // A narrow lab shows one panel at a time, and a wide one all.
-  async showPanel(panel: "change" | "text" | "events"): Promise<void> {
+  async showPanel(panel: "machines" | "change" | "text" | "events"): Promise<void> {
     await expect(this.editor).toBeAttached();
     const button = this.root.locator(`.fl-panels [value=${panel}]`);
     if (await button.isVisible()) await button.click();
@@ -185,6 +185,9 @@ export class Timeline {
   }
   get editor(): Locator {
     return this.root.locator(`.cm-content[aria-label="${this.words.text}"]`);
+  }
+  get playhead(): Locator {
+    return this.root.locator(".fl-playhead");
   }
   get pause(): Locator {
     return this.root.getByRole("button", { name: this.words.pause });

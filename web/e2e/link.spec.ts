@@ -149,8 +149,7 @@ test("where the reader stands goes along", { tag: "@journey" }, async ({ page })
   const link = await copied(timeline);
   await page.goto("about:blank");
   const opened = await arrive(page, link);
-  await opened.show("more");
-  await expect(opened.root.locator(".fl-now")).toHaveText("11s");
+  await expect(opened.playhead).toHaveAttribute("aria-valuetext", "11s");
 });
 
 for (const { link, state } of frozen.filter(({ name }) => name === "seed").slice(1)) {

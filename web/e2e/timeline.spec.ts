@@ -122,21 +122,20 @@ test("an unmet expectation is marked at its line", async ({ page }) => {
 
 test("the playhead shows everyone's state at that moment", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
-  await timeline.show("more");
-  await timeline.root.getByRole("slider", { name: "Playhead" }).focus();
+  await timeline.showPanel("machines");
+  await timeline.playhead.focus();
   await page.keyboard.press("Home");
-  const state = timeline.root.locator(".fl-state");
+  const machines = timeline.root.locator(".fl-machines");
   // One step is one event, even if several happen at the same time.
   for (let step = 0; step < 3; step += 1) await page.keyboard.press("ArrowRight");
-  await expect(timeline.root.locator(".fl-now")).toHaveText("11s");
-  await expect(state.locator(".fl-changed").first()).toContainText("B holds L");
-  await expect(state.locator(".fl-changed s").first()).toContainText("L is free");
-  await expect(state).toContainText("B holds L until 21s, with token 42.");
-  await expect(state).toContainText("it thinks it holds L (token 41), but doesn't");
-  await timeline.showPanel("events");
+  await expect(machines.locator(".fl-machine-clock b")).toHaveText("11s");
+  await expect(machines.locator(".fl-machine-lock[data-changed]")).toContainText("held by B");
+  await expect(machines.locator(".fl-machine-counter")).toContainText("43");
+  await expect(machines.getByRole("group", { name: "A", exact: true })).toContainText("still sure of its lock");
+  await timeline.showPanel("change");
   await timeline.root.getByRole("button", { name: "1s", exact: true }).click();
-  await timeline.show("more");
-  await expect(state).toContainText("A is paused until 31s");
+  await timeline.showPanel("machines");
+  await expect(machines).toContainText("held by A");
 });
 
 test("a reload loses nothing, and a reset can be undone", async ({ page }) => {

@@ -48,11 +48,13 @@ test("names and values as long as the language allows push nothing aside", async
     const lab = new Timeline(page, "en");
     await expect(lab.editor).toBeAttached();
     await paste(lab.text, `lock L${long.slice(1)}\nstore S${long.slice(1)} accepts token > seen\nA${long.slice(1)} acquire\n1s A${long.slice(1)} write "${value}"\n`);
+    const over = () => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    await lab.showPanel("machines");
+    await expect(lab.root.locator(".fl-machine-store")).toContainText(value);
+    expect(await over(), `the machines at ${width}`).toBeLessThanOrEqual(0);
     await lab.show("more");
-    await expect(lab.root.locator(".fl-state")).toContainText(value);
     await expect(lab.root.locator(".fl-number").first()).toBeVisible();
-    const over = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-    expect(over, `at ${width}`).toBeLessThanOrEqual(0);
+    expect(await over(), `at ${width}`).toBeLessThanOrEqual(0);
   }
 });
 

@@ -56,6 +56,7 @@ define("fencelab-quiz", { lab: (playground, element, props) => playground.mount_
 define("fencelab-level", { level: (mount, element, props) => mount(element, shuffled(props), tools) });
 define("fencelab-sql", { sql: (mount, element, props) => mount(element, props, tools) });
 define("fencelab-connections", { lab: (playground, element, props) => playground.mount_connections(element, props) });
+define("fencelab-machines", { lab: (playground, element, props) => playground.mount_machines(element, props) });
 define("fencelab-interview", { lab: (playground, element, props) => playground.mount_interview(element, props) });
 keepPlace();
 closeMenus();

@@ -61,7 +61,7 @@ pub fn packages() -> [String; 3] {
 }
 
 /// Cargo's arguments for the tests that run in a browser. Their crates' other tests run natively.
-pub const TESTED: [&str; 11] = [
+pub const TESTED: [&str; 12] = [
     "--target",
     WASM,
     "-p",
@@ -70,6 +70,7 @@ pub const TESTED: [&str; 11] = [
     "fencelab-playground",
     "--features",
     "fencelab-playground/csr",
+    "--test=machines",
     "--test=mounted",
     "--test=targets",
     "--test=web",

@@ -1,38 +1,26 @@
 //! Writes suggested statements in the timeline language.
 
-use super::{Scene, Suggestion, SuggestionKind};
+use super::{Scene, Suggestion, SuggestionKind, free_letter};
 use crate::{
-    ids::{ClientId, LockId, StoreId, Value},
+    ids::{ClientId, LockId, RowId, StoreId, Value},
     sim::Place,
     store::Policy,
     timeline::{
-        ast::{Action, Line, LockFault, Statement, StoreFault, Write},
+        ast::{Line, LockFault, StoreFault},
         words::{FROM_READ, spell_name},
     },
 };
 
 impl Scene<'_> {
     /// A client acquires a lock.
-    pub(super) fn acquires(
-        &self,
-        kind: SuggestionKind,
-        client: ClientId,
-        lock: LockId,
-    ) -> Suggestion {
+    pub(super) fn acquires(&self, client: ClientId, lock: LockId) -> Suggestion {
         let name = &spell_name(self.timeline.cast.client(client).raw());
-        Suggestion { client: Some(client), ..self.asks(kind, name, lock) }
+        Suggestion { client: Some(client), ..self.asks(SuggestionKind::Acquire, name, lock) }
     }
 
-    /// A new client acquires a lock. Its name is a letter that nothing else uses, so there are at
-    /// most 26.
+    /// A new client acquires a lock.
     pub(super) fn new_client_acquires(&self, lock: LockId) -> Option<Suggestion> {
-        let cast = &self.timeline.cast;
-        let is_free = |name: &String| {
-            !cast.clients.contains(name)
-                && !cast.locks.contains(name)
-                && !cast.stores.contains(name)
-        };
-        let name = ('A'..='Z').map(String::from).find(is_free)?;
+        let name = free_letter(&self.timeline.cast)?;
         Some(self.asks(SuggestionKind::NewClientAcquires, &name, lock))
     }
 
@@ -43,17 +31,11 @@ impl Scene<'_> {
     }
 
     /// A client writes.
-    pub(super) fn writes(
-        &self,
-        kind: SuggestionKind,
-        client: ClientId,
-        store: StoreId,
-        lock: LockId,
-    ) -> Suggestion {
+    pub(super) fn writes(&self, client: ClientId, store: StoreId, lock: LockId) -> Suggestion {
         let name = &spell_name(self.timeline.cast.client(client).raw());
         let statement = [name, " ", &self.write(client, store, lock)].concat();
         let about = (self.timeline.stores.len() > 1).then_some(Place::Store(store));
-        Suggestion { kind, client: Some(client), about, statement }
+        Suggestion { kind: SuggestionKind::Write, client: Some(client), about, statement }
     }
 
     /// A fault of a lock.
@@ -83,13 +65,29 @@ impl Scene<'_> {
         lock: LockId,
         subtraction: &str,
     ) -> String {
-        let cast = &self.timeline.cast;
         let write = match self.first_row(store).value {
             Some(Value::Number(_)) => subtraction.to_owned(),
-            _ => ["write \"", &fresh(&self.value_prefix(client), &cast.values), "\""].concat(),
+            _ => format!("write \"{}\"", self.fresh_value(client)),
         };
-        let words = self.with_store(&write, " to ", store);
-        let words = self.with_lock(&(words + &self.row(store)), " under ", lock);
+        self.addressed(&write, store, self.first_row_id(store), lock)
+    }
+
+    /// A value that no line writes yet.
+    pub(in crate::edit) fn fresh_value(&self, client: ClientId) -> String {
+        fresh(&self.value_prefix(client), &self.timeline.cast.values)
+    }
+
+    /// Adds to a write where it goes, and whatever the store's policy needs.
+    pub(in crate::edit) fn addressed(
+        &self,
+        write: &str,
+        store: StoreId,
+        row: RowId,
+        lock: LockId,
+    ) -> String {
+        let cast = &self.timeline.cast;
+        let words = self.with_store(write, " to ", store);
+        let words = self.with_lock(&(words + &self.row(row)), " under ", lock);
         let policy = self.timeline.stores.get(store.index()).map(|spec| spec.policy.value);
         match policy {
             Some(Policy::Keyed | Policy::KeyOnce) => {
@@ -115,17 +113,17 @@ impl Scene<'_> {
 
     /// `raise S row R under L`
     pub(super) fn raise(&self, store: StoreId, lock: LockId) -> String {
-        let words = self.with_store("raise", " ", store) + &self.row(store);
+        let words = self.with_store("raise", " ", store) + &self.row(self.first_row_id(store));
         self.with_lock(&words, " under ", lock)
     }
 
     /// `read S row R`
-    pub(super) fn read(&self, store: StoreId) -> String {
-        self.with_store("read", " ", store) + &self.row(store)
+    pub(in crate::edit) fn read(&self, store: StoreId, row: RowId) -> String {
+        self.with_store("read", " ", store) + &self.row(row)
     }
 
     /// Names the lock if there are several.
-    pub(super) fn with_lock(&self, words: &str, before: &str, lock: LockId) -> String {
+    pub(in crate::edit) fn with_lock(&self, words: &str, before: &str, lock: LockId) -> String {
         let cast = &self.timeline.cast;
         match cast.locks.len() > 1 {
             true => [words, before, &spell_name(cast.lock(lock).raw())].concat(),
@@ -142,34 +140,23 @@ impl Scene<'_> {
         }
     }
 
-    /// ` row R`, if the store only has certain rows.
-    fn row(&self, store: StoreId) -> String {
-        let rows = self.timeline.stores.get(store.index()).and_then(|spec| spec.rows.as_ref());
-        let first = rows.and_then(|rows| rows.first());
-        first.map_or_else(String::new, |row| {
-            [" row ", &spell_name(self.timeline.cast.row(*row).raw())].concat()
-        })
+    /// ` row R`, unless it's the default row.
+    fn row(&self, row: RowId) -> String {
+        if row == RowId::default() {
+            return String::new();
+        }
+        format!(" row {}", spell_name(self.timeline.cast.row(row).raw()))
     }
 
     /// The next operation number: one above the highest in the text.
     fn next_operation(&self) -> u32 {
-        let writes = self.timeline.lines.iter().filter_map(write_of);
+        let writes = self.timeline.lines.iter().filter_map(Line::write);
         writes.filter_map(|write| write.operation).max().unwrap_or(0).saturating_add(1)
     }
 }
 
 fn fault_of(kind: SuggestionKind, name: &str, words: &str) -> Suggestion {
     Suggestion { kind, client: None, about: None, statement: [name, " ", words].concat() }
-}
-
-fn write_of(line: &Line) -> Option<&Write> {
-    match &line.statement {
-        Statement::Do(_, Action::Write(write)) => Some(write),
-        Statement::Do(_, Action::CheckThenWrite(it) | Action::RenewThenWrite(it)) => {
-            Some(&it.write)
-        }
-        _ => None,
-    }
 }
 
 /// The first of `a1`, `a2` … that isn't used yet.

@@ -1,7 +1,7 @@
 //! A timeline, its lines and their statements.
 
 use super::{
-    action::Action,
+    action::{Action, Write},
     claims::{Claim, Expect, Expected},
     fault::{ClientFault, LockFault, StoreFault},
     goal::Goal,
@@ -129,20 +129,24 @@ impl Timeline {
 }
 
 impl Line {
-    /// Where its own write goes, and those that its expectations imply.
-    fn written_rows(&self) -> impl Iterator<Item = (StoreId, RowId)> {
-        let write = match &self.statement {
+    /// The write that its statement sends.
+    pub(crate) fn write(&self) -> Option<&Write> {
+        match &self.statement {
             Statement::Do(_, Action::Write(write)) => Some(write),
             Statement::Do(_, Action::CheckThenWrite(guarded) | Action::RenewThenWrite(guarded)) => {
                 Some(&guarded.write)
             }
             _ => None,
-        };
+        }
+    }
+
+    /// Where its own write goes, and those that its expectations imply.
+    fn written_rows(&self) -> impl Iterator<Item = (StoreId, RowId)> {
         let implied = self.expected.iter().filter_map(|expected| match expected.kind {
             Claim::Accepted { implied } | Claim::Rejected { implied, .. } => implied,
             _ => None,
         });
-        let own = write.map(|write| (write.store, write.row));
+        let own = self.write().map(|write| (write.store, write.row));
         own.into_iter().chain(implied.map(|store| (store, RowId::default())))
     }
 }

@@ -1,7 +1,7 @@
 // What the element and the Markdown plugins both know about the element's attributes.
 
 // The attributes that the module reads.
-export const OPTIONS = ["handle", "store", "accepts", "say", "ask", "names", "fix", "fixed", "editable"];
+export const OPTIONS = ["handle", "store", "accepts", "say", "ask", "names", "fix", "fixed", "editable", "machines"];
 
 // As in `embed.js`: zh-CN, zh-Hans, ZH and zh_TW are Chinese.
 export function isChineseTag(tag: string): boolean {

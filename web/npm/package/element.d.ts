@@ -93,6 +93,8 @@ export interface FencelabAttributes {
   fix?: string | undefined;
   /** Adds "Edit", which opens the text. */
   editable?: boolean | "" | undefined;
+  /** Shows the three machines, with buttons for each worker. */
+  machines?: boolean | "" | undefined;
   /** Hides the outcome, the store's answers, the slider's colours and the captions. */
   verdict?: "hidden" | undefined;
   /** `"eager"` starts a figure at once, however far it is from the reader. */

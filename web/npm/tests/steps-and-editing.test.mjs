@@ -1,4 +1,4 @@
-// Captions, `editable` and `verdict` in <fencelab-timeline>. The rules are tested in Rust, and only their wiring here.
+// Captions, `editable`, `machines` and `verdict` in <fencelab-timeline>. The rules are tested in Rust, and only their wiring here.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -142,3 +142,13 @@ for (const [name, render] of Object.entries(RENDERERS)) {
     }
   });
 }
+
+test("with `machines`, a reader is the workers, and the page hears of each step", async (context) => {
+  const html = "<fencelab-timeline machines>lock L  tokens from 41\nstore S</fencelab-timeline>";
+  const { tab, figure, start } = await open(context, html, PHONE);
+  await start();
+  await figure.getByRole("button", { name: "B: Acquire" }).tap();
+  await figure.getByText("held by B").waitFor();
+  await tab.waitForFunction(() => document.querySelector("fencelab-timeline").text.endsWith("0s  B acquire"));
+  assert.ok(await tab.evaluate("document.documentElement.scrollWidth <= innerWidth"));
+});

@@ -7,6 +7,7 @@ mod editor;
 mod explorer;
 mod figures;
 mod islands;
+mod machines;
 #[cfg(feature = "csr")]
 mod mount;
 mod opener;
@@ -26,6 +27,7 @@ pub use islands::{
     interview::{InterviewData, InterviewIsland},
     lab::{EditedFigure, Given, LabIsland, LabProps, Opened, cases, model},
     level::{LevelData, LevelIsland},
+    machines::MachinesIsland,
     quiz::{self, QuizData, QuizIsland, SelfTestData, question_svg},
 };
 #[cfg(feature = "csr")]

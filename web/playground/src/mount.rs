@@ -2,7 +2,7 @@
 
 use crate::{
     ExplorerData, ExplorerIsland, FigureIsland, FigureProps, Given, LabIsland, LabProps, LevelData,
-    LevelIsland, StepRequest, surface::viewport::WIDTH, ui::props::read,
+    LevelIsland, MachinesIsland, StepRequest, surface::viewport::WIDTH, ui::props::read,
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::{Mistake, element_setup, element_warnings, text_mistakes};
@@ -11,7 +11,7 @@ use serde::de::DeserializeOwned;
 use std::{rc::Rc, sync::Once};
 use wasm_bindgen::{JsError, JsValue, prelude::wasm_bindgen};
 use web_sys::{CustomEvent, CustomEventInit, Element};
-use yew::{AppHandle, BaseComponent, Callback, Renderer};
+use yew::{AppHandle, BaseComponent, Callback, Html, Renderer, component, html};
 
 /// A mounted island. It runs until it is destroyed.
 #[wasm_bindgen]
@@ -97,9 +97,18 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
     Ok(Island(Box::new(start::<FigureIsland>(element, props.with_steps(steps)))))
 }
 
+#[component]
+fn ElementIsland(props: &FigureProps) -> Html {
+    if props.setup.has_machines {
+        html! { <MachinesIsland ..props.clone() /> }
+    } else {
+        html! { <FigureIsland ..props.clone() /> }
+    }
+}
+
 /// The figure of the npm package's element. It runs until it is destroyed.
 pub struct ElementFigure {
-    app: AppHandle<FigureIsland>,
+    app: AppHandle<ElementIsland>,
     props: FigureProps,
 }
 
@@ -152,7 +161,7 @@ pub fn mount_element(
     // Its shadow root keeps it apart from other figures, so it needs no name.
     let props = FigureProps::new("", "", &text, setup, lang);
     let props = FigureProps { width, now, is_retold, find_mistakes, ..props };
-    Ok(ElementFigure { app: start::<FigureIsland>(root, props.clone()), props })
+    Ok(ElementFigure { app: start::<ElementIsland>(root, props.clone()), props })
 }
 
 fn mistakes_for_script(mistakes: Vec<Mistake>) -> JsValue {

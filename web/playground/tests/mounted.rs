@@ -2,6 +2,10 @@
 #![cfg(target_arch = "wasm32")]
 #![cfg(feature = "csr")]
 
+#[path = "support/browser.rs"]
+mod browser;
+
+use browser::{dispatch, event, find, place, settle, translate, wait, words};
 use fencelab::wording::Lang;
 use fencelab_lesson::question::{
     Change, Choice, Choose, ChooseOption, Claim, ClaimOption, Key, Kind, Order, Question, Step,
@@ -12,10 +16,9 @@ use fencelab_playground::{
 };
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{
-    Element, Event, EventInit, HtmlElement, HtmlInputElement, HtmlTextAreaElement, KeyboardEvent,
+    Element, HtmlElement, HtmlInputElement, HtmlTextAreaElement, KeyboardEvent,
     KeyboardEventInit, PointerEvent, PointerEventInit,
 };
 use yew::{AppHandle, Html, Renderer, html};
@@ -23,33 +26,6 @@ use yew::{AppHandle, Html, Renderer, html};
 wasm_bindgen_test_configure!(run_in_browser);
 
 const SEED: &str = include_str!("../../../tests/timelines/ok/seed.tl");
-
-/// Waits for pending work: rendering, effects, and what they trigger.
-async fn settle() {
-    // A picture learns its width from a `ResizeObserver`, which reports only when the browser draws a frame.
-    for _ in 0..3 {
-        next_frame().await;
-        wait(5).await;
-    }
-}
-
-async fn next_frame() {
-    let frame = js_sys::Promise::new(&mut |resolve, _| {
-        let window = web_sys::window().expect("a browser has a window");
-        window.request_animation_frame(&resolve).expect("it has frames");
-    });
-    JsFuture::from(frame).await.expect("the frame comes");
-}
-
-async fn wait(ms: i32) {
-    let wait = js_sys::Promise::new(&mut |resolve, _| {
-        let window = web_sys::window().expect("a browser has a window");
-        window
-            .set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, ms)
-            .expect("it can wait");
-    });
-    JsFuture::from(wait).await.expect("time passes");
-}
 
 /// After this time, a screen reader has announced a new outcome.
 const SPOKEN_MS: i32 = 600;
@@ -137,44 +113,8 @@ impl Drop for Mounted {
     }
 }
 
-/// Changes the page like a browser's translator.
-fn translate(root: &Element) {
-    const SCRIPT: &str =
-        concat!("const translate = ", include_str!("../../e2e/translate.js"), "translate(root);");
-    let translate = js_sys::Function::new_with_args("root", SCRIPT);
-    translate.call1(&JsValue::NULL, root).expect("it can be translated");
-}
-
-/// The text of an element, translated or not.
-fn words(element: &Element) -> String {
-    element.text_content().unwrap_or_default().replace(['\u{ab}', '\u{bb}'], "")
-}
-
 const GRIP: &str = "[data-handle=pause-end]";
 const GRIP_DOT: &str = "[data-handle=pause-end] circle";
-
-fn place() -> Element {
-    let document = web_sys::window().and_then(|it| it.document()).expect("a page");
-    let root = document.create_element("div").expect("a div");
-    document.body().expect("a body").append_child(&root).expect("appended");
-    root
-}
-
-fn find<T: JsCast>(root: &Element, selector: &str) -> T {
-    let found = root.query_selector(selector).expect("a good selector");
-    let found = found.expect(selector);
-    found.dyn_into().expect("of the right kind")
-}
-
-fn event(kind: &str) -> Event {
-    let init = EventInit::new();
-    init.set_bubbles(true);
-    Event::new_with_event_init_dict(kind, &init).expect("an event")
-}
-
-fn dispatch(element: &Element, event: &Event) {
-    element.dispatch_event(event).expect("it is dispatched");
-}
 
 fn forget(name: &str) {
     let storage = web_sys::window().and_then(|it| it.local_storage().ok().flatten());

@@ -1,6 +1,6 @@
 //! Reads the text and the attributes of the npm package's `<fencelab-timeline>`. No build has checked them.
 
-use super::{Setup, options::FigureOptions, planned};
+use super::{NOTHING, Setup, options::FigureOptions, planned};
 use fencelab::{
     program::{is_program, timeline_pitfalls},
     say,
@@ -162,6 +162,11 @@ fn read_attributes(
         names: names(&attribute("names").unwrap_or_default(), lang)?,
     };
     let chosen = options.setup(text).map_err(|words| words.in_lang(lang).to_owned())?;
+    // React and Vue may write `machines={false}` as a text.
+    if attribute("machines").is_some_and(|value| value != "false") {
+        return with_machines(chosen, attribute, lang);
+    }
+
     let wants_buttons = chosen.accepts.as_ref().is_some_and(|rules| !rules.is_empty());
     let hides_outcome =
         attribute("verdict").is_some_and(|value| value.eq_ignore_ascii_case("hidden"));
@@ -173,6 +178,20 @@ fn read_attributes(
             en: "accepts: the timeline has no store. Add a line such as `store S`"));
     }
     Ok(setup)
+}
+
+fn with_machines(
+    chosen: Setup,
+    attribute: &dyn Fn(&str) -> Option<String>,
+    lang: Lang,
+) -> Result<Setup, String> {
+    let mut of_figures = ["handle", "fix", "verdict"].into_iter();
+    if let Some(name) = of_figures.find(|name| attribute(name).is_some()) {
+        return Err(say!(lang,
+            zh: "`{name}`不能和`machines`一起用：请删掉一个",
+            en: "`{name}` doesn't work together with `machines`: delete one"));
+    }
+    Ok(Setup { has_machines: true, is_standalone: true, handle: Some(NOTHING), ..chosen })
 }
 
 fn items(list: &str) -> impl Iterator<Item = &str> {
@@ -195,7 +214,6 @@ fn names(list: &str, lang: Lang) -> Result<Vec<(String, String)>, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::controls::NOTHING;
     use fencelab::store::Policy;
 
     const LATE: &str = "lock L  lease 10s\nstore S\n0s A acquire\n1s A pause 7s\n2s A write \"A\"\n\
@@ -272,6 +290,14 @@ mod tests {
     fn a_program_and_joined_lines_are_named_as_the_cause() {
         assert!(messages("lock L\nworker A, B:\n  acquire", &[]).starts_with("This is a program"));
         assert!(messages(&LATE.replace('\n', " "), &[]).contains("use the attribute `text`"));
+    }
+
+    #[test]
+    fn the_machines_take_no_attribute_of_the_slider() {
+        assert!(read(LATE, &[("machines", "")], Lang::En).expect("it is right").has_machines);
+        assert!(!read(LATE, &[("machines", "false")], Lang::En).expect("it is right").has_machines);
+        let said = messages(LATE, &[("machines", ""), ("handle", "A pause")]);
+        assert!(said.starts_with("`handle` doesn't work together with `machines`"), "{said}");
     }
 
     #[test]

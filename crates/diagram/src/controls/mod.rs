@@ -12,6 +12,7 @@ mod setup;
 mod slider;
 mod sweep;
 mod switch;
+mod task;
 
 pub use band::Band;
 pub use element::{Mistake, TextMistake, element_setup, element_warnings, text_mistakes};
@@ -24,3 +25,4 @@ pub use setup::{Fix, NOTHING, Setup, planned};
 pub use slider::{Slider, Still};
 pub use sweep::{has_only_named_controls, slider_matters, sweep};
 pub use switch::{Setting, Switch};
+pub use task::{Task, TaskGoal};

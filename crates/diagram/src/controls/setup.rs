@@ -1,6 +1,6 @@
 //! What a figure lets its readers change: one number, and one switch.
 
-use super::{Slider, pick_slider, switch::switch};
+use super::{Slider, Task, pick_slider, switch::switch};
 use crate::story::{HandleId, Reveal, StopId, Story};
 use fencelab::{
     Run, edit::drag::HandleKind, ids::StoreId, sim::EventId, store::Policy, time::Ms,
@@ -48,6 +48,12 @@ pub struct Setup {
     /// Whether the text's captions are its steps. A quiz's pictures do without, since a caption may tell the answer.
     #[serde(rename = "captions", skip_serializing_if = "std::ops::Not::not")]
     pub uses_captions: bool,
+    /// Whether it shows the three machines, and the reader is the workers.
+    #[serde(rename = "machines", skip_serializing_if = "std::ops::Not::not")]
+    pub has_machines: bool,
+    /// What the reader of those should make happen. The story then starts without its steps.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub tasks: Vec<Task>,
     /// The event of each step, if the figure is a case.
     #[serde(skip)]
     pub steps: Vec<EventId>,

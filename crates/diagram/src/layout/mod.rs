@@ -184,6 +184,13 @@ impl Layout {
         Self::fitted(parsed, run, (width, EXERCISE_HEIGHT_MAX), axis, None)
     }
 
+    /// Lays out the picture beside the three machines: low, with an even axis, and as wide as its events need.
+    #[must_use]
+    pub fn of_machines(parsed: &Parsed, run: &Run, view: View, end: Ms) -> Self {
+        let layout = Self::stacked(parsed, run, view, Spacing::Tight, Vec::new(), None);
+        Self { width: width(run, view), end, ..layout.without_track() }
+    }
+
     fn fitted(
         parsed: &Parsed,
         run: &Run,

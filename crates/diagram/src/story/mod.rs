@@ -1,6 +1,7 @@
 //! What a run means for a reader: how it ends, which lanes it has, and in which order it's told.
 
 mod articles;
+mod blame;
 mod captions;
 mod denial;
 mod equal_tokens;
@@ -16,6 +17,7 @@ mod unmoved_write;
 mod uuids;
 
 pub use articles::{names_with_articles, without_article};
+pub use blame::{overwritten_write, violation_by};
 pub use captions::Captions;
 pub use lanes::{Lane, lane_of, lane_of_place, lanes_of};
 pub use one_run::{is_one_run, one_run_comment};

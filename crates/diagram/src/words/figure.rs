@@ -34,6 +34,7 @@ fencelab_lesson::texts! {
         same = { zh: "拖到哪里，结果都一样。", en: "The outcome stays the same." },
         no_better = { zh: "结果不会更好，也不会更坏。", en: "The story ends no better and no worse." },
         watch = { zh: "播放，看每一步。", en: "Play it, and watch each step." },
+        be_the_workers = { zh: "客户端由你来扮演。每点一下，就走一步。", en: "You're the workers. Each tap is one step." },
         playhead = { zh: "时刻游标", en: "Playhead" },
         /// Where the playhead is until a reader moves it.
         at_the_end = { zh: "结束时", en: "the end" },

@@ -5,10 +5,13 @@ use crate::{markdown::fence::Word, mistake::Mistake};
 use fencelab_lesson::{Words, bilingual};
 
 const OF_QUIZ: [&str; 5] = ["id", "lang", "theme", "seed", "attempts"];
-const OF_FIGURE: [&str; 14] = [
+const OF_FIGURE: [&str; 15] = [
     "id", "lang", "theme", "ask", "say", "handle", "accepts", "store", "names", "fix", "fixed",
-    "verdict", "loading", "editable",
+    "verdict", "loading", "editable", "machines",
 ];
+
+/// The attributes that take no value.
+const FLAGS: [&str; 2] = ["editable", "machines"];
 
 /// What generators take for any code block. These only get a warning, since they decide nothing for a reader.
 const OF_GENERATORS: [&str; 6] =
@@ -70,7 +73,7 @@ fn is_decoration(Word { name, value }: &Word, known: &[&str]) -> bool {
 }
 
 fn checked_value(name: &str, value: Option<&str>) -> Result<String, Words> {
-    if name == "editable" {
+    if FLAGS.contains(&name) {
         return flag_value(name, value);
     }
 
@@ -121,15 +124,16 @@ fn flag_value(name: &str, value: Option<&str>) -> Result<String, Words> {
 
 fn unknown(Word { name, value }: &Word, known: &[&str]) -> Words {
     let meant = known.iter().find(|known| is_near(&name.to_lowercase(), known));
-    if let Some(meant) = meant.filter(|meant| value.is_some() || **meant == "editable") {
+    if let Some(meant) = meant.filter(|meant| value.is_some() || FLAGS.contains(*meant)) {
         return bilingual!(
             zh: "没有叫`{name}`的属性，是不是`{meant}`？",
             en: "there is no attribute `{name}`. Do you mean `{meant}`?",
         );
     }
-    let with_values: Vec<&str> = known.iter().copied().filter(|name| *name != "editable").collect();
+    let with_values: Vec<&str> =
+        known.iter().copied().filter(|name| !FLAGS.contains(name)).collect();
     let Words { zh, en } = if known.contains(&"editable") {
-        bilingual!(zh: "，还可以只写`editable`", en: ", and `editable`")
+        bilingual!(zh: "，还可以只写`editable`或`machines`", en: ", and the words `editable` and `machines`")
     } else {
         Words::default()
     };

@@ -8,7 +8,8 @@ pub use fencelab_bindings::{explore, run};
 use fencelab::wording::Lang;
 use fencelab_diagram::svg::Theme;
 use fencelab_playground::{
-    ChallengeIsland, CheckSqlIsland, ConnectionsIsland, InterviewIsland, Island, QuizIsland, mount,
+    ChallengeIsland, CheckSqlIsland, ConnectionsIsland, InterviewIsland, Island, MachinesIsland,
+    QuizIsland, mount,
 };
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
@@ -65,6 +66,12 @@ pub fn mount_connections(element: Element, props: &JsValue) -> Result<Island, Js
 #[wasm_bindgen]
 pub fn mount_interview(element: Element, props: &JsValue) -> Result<Island, JsError> {
     mount::<InterviewIsland>(element, props)
+}
+
+/// See [`mount`].
+#[wasm_bindgen]
+pub fn mount_machines(element: Element, props: &JsValue) -> Result<Island, JsError> {
+    mount::<MachinesIsland>(element, props)
 }
 
 /// See [`fencelab_playground::question_svg`].

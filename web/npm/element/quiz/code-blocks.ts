@@ -56,5 +56,6 @@ function infoOf(marked: HTMLElement): string | undefined {
   if (language === undefined) return Object.keys(TAGS).find((name) => marked.matches(`pre.${name}`));
   // mdBook makes a class of each word. Other generators' further classes are their own.
   if (rest.includes("=")) return language + rest.replace(/ hljs\b/, "");
-  return language === "timeline" && marked.classList.contains("editable") ? "timeline editable" : language;
+  const flags = language === "timeline" ? ["editable", "machines"] : [];
+  return [language, ...flags.filter((flag) => marked.classList.contains(flag))].join(" ");
 }

@@ -7,4 +7,5 @@ pub mod figure;
 pub mod interview;
 pub mod lab;
 pub mod level;
+pub mod machines;
 pub mod quiz;

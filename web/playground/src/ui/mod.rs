@@ -14,6 +14,7 @@ pub mod spans;
 pub mod stars;
 pub mod step_list;
 pub mod storage;
+pub mod text_area;
 pub mod translatable;
 pub mod win;
 pub mod words;

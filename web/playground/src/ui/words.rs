@@ -141,7 +141,7 @@ fencelab_lesson::texts! {
         explore = { zh: "试遍所有顺序", en: "Try every order" },
         add_step = { zh: "加一步", en: "Add a step" },
         who = { zh: "谁", en: "Who" },
-        no_steps = { zh: "还没有步骤。从“加一步”开始。", en: "No steps yet. Begin with “Add a step”." },
+        no_steps = { zh: "还没有步骤。", en: "No steps yet." },
         steps_are_fixed = {
             zh: "这是带if的程序的一次运行，步骤已经固定。改了设置以后，程序可能走另一个分支，所以这里的结果不能代表它。",
             en: "This is one run of a program with an “if”, and its steps are fixed. After a change, the program might take another branch, so a result here says nothing about it.",
@@ -180,11 +180,11 @@ fencelab_lesson::texts! {
         },
         below_picture = { zh: "图下面显示什么", en: "What's below the picture" },
         /// In the order of `crate::islands::lab::Panel`.
-        panels: [&'static str; 3] = { zh: ["修改", "文本", "经过"], en: ["Change", "Text", "Events"] },
-        /// The verdicts, this moment, the settings and the keys.
-        more_titles: [&'static str; 4] = {
-            zh: ["判定结果", "此刻", "设置", "按键与图例"],
-            en: ["Verdicts", "This moment", "Settings", "Keys and legend"],
+        panels: [&'static str; 4] = { zh: ["动手", "修改", "文本", "经过"], en: ["Machines", "Change", "Text", "Events"] },
+        /// The verdicts, the settings and the keys.
+        more_titles: [&'static str; 3] = {
+            zh: ["判定结果", "设置", "按键与图例"],
+            en: ["Verdicts", "Settings", "Keys and legend"],
         },
         share = { zh: "分享", en: "Share" },
         /// The word that the page knows each format by, its label, and what it's good for.

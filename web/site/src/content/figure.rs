@@ -2,7 +2,7 @@
 
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_diagram::controls::{FigureOptions, Setup, missing_name, planned};
+use fencelab_diagram::controls::{FigureOptions, Setup, Task, TaskGoal, missing_name, planned};
 use fencelab_lesson::{Words, bilingual, has_name};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -34,6 +34,9 @@ pub struct Figure {
     /// What the figure says about each outcome, in the words of its story. By the outcome's word: `overwritten`.
     #[serde(default)]
     pub outcomes: BTreeMap<String, Sentence>,
+    /// With tasks, it shows the three machines, and the reader tells the timeline's story by tapping.
+    #[serde(default)]
+    tasks: Vec<FigureTask>,
     /// What differs where another site embeds it.
     embed: Option<EmbedChoices>,
 }
@@ -45,6 +48,16 @@ pub struct BlockFigure {
     pub setup: Setup,
     /// The file and line of its fence.
     pub place: String,
+}
+
+/// An entry of `[[figures.NAME.tasks]]`: a [`Task`] in both languages.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct FigureTask {
+    goal: TaskGoal,
+    worker: Option<String>,
+    say: Words,
+    hint: Words,
 }
 
 /// An entry of `[figures.NAME.outcomes]`.
@@ -133,7 +146,18 @@ impl Figure {
             names: self.names.iter().map(|(name, own)| (name.clone(), in_lang(own))).collect(),
         };
         let sentences = self.outcomes.iter().map(|(word, own)| (word.clone(), in_lang(&own.text)));
-        Ok(Setup { sentences: sentences.collect(), ..options.setup(text)? })
+        let tasks = self.tasks.iter().map(|task| Task {
+            goal: task.goal,
+            worker: task.worker.clone(),
+            say: in_lang(&task.say),
+            hint: in_lang(&task.hint),
+        });
+        Ok(Setup {
+            sentences: sentences.collect(),
+            has_machines: !self.tasks.is_empty(),
+            tasks: tasks.collect(),
+            ..options.setup(text)?
+        })
     }
 
     /// Names in the timeline, and what they are called here.
@@ -145,6 +169,7 @@ impl Figure {
     pub fn words(&self) -> impl Iterator<Item = &Words> {
         let own = self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values());
         let own = own.chain(self.outcomes.values().map(|sentence| &sentence.text));
+        let own = own.chain(self.tasks.iter().flat_map(|task| [&task.say, &task.hint]));
         own.chain(self.embed.iter().flat_map(|embed| embed.say.iter().chain(&embed.ask)))
     }
 }

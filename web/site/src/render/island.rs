@@ -24,7 +24,7 @@ use fencelab_lesson::{
 use fencelab_playground::{
     CaseStep, ChallengeIsland, CheckSqlData, CheckSqlIsland, ConnectionsData, ConnectionsIsland,
     FigureIsland, FigureProps, InterviewData, InterviewIsland, LabIsland, LabProps, LevelIsland,
-    QuizData, QuizIsland, cases::Case,
+    MachinesIsland, QuizData, QuizIsland, cases::Case,
 };
 use maud::{Markup, PreEscaped, html};
 use serde::Serialize;
@@ -40,6 +40,9 @@ const WIDTH_BESIDE_STEPS: f64 = 520.0;
 
 /// A timeline as a figure, which is a case if it has steps or captions.
 pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
+    if props.setup.has_machines {
+        return machines(&props);
+    }
     let props = with_captions(props);
     let lang = props.lang;
     let has_captions = props.setup.uses_captions && !props.setup.hides_outcome;
@@ -52,6 +55,13 @@ pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
             (picture) (script(&props, lang))
             @if !is_untold { noscript { (in_words(&props.text, lang)) } }
         }
+    })
+}
+
+fn machines(props: &FigureProps) -> Result<Markup, Problem> {
+    let picture = rendered::<MachinesIsland>(FigureProps { still: true, ..props.clone() })?;
+    Ok(html! {
+        fencelab-machines lang=(html_lang(props.lang)) name=(props.name) { (picture) (script(props, props.lang)) }
     })
 }
 

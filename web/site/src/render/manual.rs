@@ -43,7 +43,9 @@ pub fn body(page: &ManualPage, manual: &Manual, book: &Book) -> Result<Markup, P
     for block in &page.blocks {
         blocks.push(match block {
             Block::Markdown(events) => with_focusable_code(markdown.html(events)),
-            Block::Timeline { line, text } => timeline(text, *line, page)?,
+            Block::Timeline { line, text, has_machines } => {
+                timeline(text, *has_machines, *line, page)?
+            }
             Block::Quiz { line, text } => quiz(text, *line, page, book)?,
         });
     }
@@ -72,8 +74,14 @@ fn example_name(text: &str) -> String {
     format!("{CLASS}-{}", hash(text.as_bytes()))
 }
 
-fn timeline(text: &str, fence: usize, page: &ManualPage) -> Result<Markup, Problem> {
-    let setup = element_setup(text, &|_| None, LANG)
+fn timeline(
+    text: &str,
+    has_machines: bool,
+    fence: usize,
+    page: &ManualPage,
+) -> Result<Markup, Problem> {
+    let attribute = |name: &str| (has_machines && name == "machines").then(String::new);
+    let setup = element_setup(text, &attribute, LANG)
         .map_err(|mut mistakes| Problem::from(mistakes.remove(0).message).at(page.place(fence)))?;
     let setup = Setup { is_standalone: false, is_folded: true, ..setup };
     island::figure(FigureProps::new(CLASS, &example_name(text), text, setup, LANG))

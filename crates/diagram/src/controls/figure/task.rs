@@ -20,6 +20,9 @@ impl Figure {
                 let to_do = words::to_drag(handle, self.story.timeline(), lang);
                 (to_do, asked.as_deref().unwrap_or_else(|| self.prompt(handle, lang)))
             }
+            None if setup.has_machines => {
+                (String::new(), asked.as_deref().unwrap_or(words(lang).be_the_workers))
+            }
             None => (words(lang).watch.to_owned(), asked.as_deref().unwrap_or_default()),
         };
         let whose = if self.is_retold() { words(lang).retold } else { "" };

@@ -3,7 +3,6 @@
 //! [`FigureIsland`] has one [`State`], which only an [`Action`] changes (`state.rs`). Its timers, and what it tells its
 //! page, are hooks (`effects.rs`). Each other file draws one part, from a [`FigureContext`].
 
-mod editor;
 mod effects;
 mod foot;
 mod outcome;
@@ -21,6 +20,7 @@ use crate::{
     surface::{use_surface, viewport::use_view},
     ui::{
         hooks::{use_said, use_still_page},
+        text_area::text_area,
         translatable::translatable,
     },
 };
@@ -64,7 +64,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
             { below }
             { rules::view(&view) }
             { foot::view(&view) }
-            { editor::view(&view) }
+            { editor(&view) }
             <div class="fl-explore-part"></div>
         </div>
     })
@@ -106,6 +106,14 @@ fn introduction(view: &FigureContext, task: &str) -> Introduction {
     } else {
         Introduction { above: None, below: Some(task) }
     }
+}
+
+/// The text area of an `editable` element.
+fn editor(view: &FigureContext) -> Option<Html> {
+    let find_mistakes = view.props.find_mistakes.as_ref().filter(|_| view.state.is_editor_open)?;
+    let text = view.state.text();
+    let mistakes = find_mistakes.emit(text.to_owned());
+    Some(text_area(text, mistakes, view.props.lang, &view.dispatch.reform(Action::Type)))
 }
 
 fn classes(view: &FigureContext) -> Classes {

@@ -1,7 +1,9 @@
 //! Actions: everything a reader can do in an editor.
 
 use crate::explorer::Example;
-use fencelab::{ids::StoreId, store::Policy, time::Ms, timeline::Edit, verdict::Property};
+use fencelab::{
+    edit::taps::Tap, ids::StoreId, store::Policy, time::Ms, timeline::Edit, verdict::Property,
+};
 use fencelab_diagram::{
     paint::Spot,
     story::{HandleId, StopId, Way},
@@ -16,6 +18,10 @@ pub enum Action {
     Apply(Edit),
     /// Sets the policy of a store.
     SetPolicy(StoreId, Policy),
+    /// Adds a step with a button of the three machines.
+    Tap(Tap),
+    /// Deletes all steps.
+    StartOver,
     /// Starts dragging a handle by pointer, at this time on the axis.
     Grab(HandleId, i64),
     /// Drags it.

@@ -110,6 +110,9 @@ impl Autosave {
                     writer.keep_draft();
                 }
             }
+            Action::StartOver if !self.is_from_button.replace(true) => {
+                self.writer.borrow_mut().keep_draft();
+            }
             Action::Reset => {
                 self.version_to_keep.replace(self.last_version());
                 self.open(&self.original);

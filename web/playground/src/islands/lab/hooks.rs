@@ -5,6 +5,7 @@ use super::{
     action::Action,
     context::{Context, Want},
     menu,
+    model::Model,
 };
 use crate::ui::hooks::wants_less_motion;
 use fencelab::{
@@ -123,6 +124,35 @@ pub(super) fn use_panel_of_case(title: Option<String>, screen: &UseStateHandle<S
     use_effect_with(title, move |title| {
         if title.is_some() {
             screen.set(Screen { panel: Panel::Change, ..*screen });
+        }
+    });
+}
+
+/// Shows the machines when the reader opens a story without steps. Any other story needs the room for its picture.
+#[hook]
+pub(super) fn use_panel_of_opened(model: &Model, screen: &UseStateHandle<Screen>) {
+    let screen = screen.clone();
+    let has_no_steps = model.has_no_steps();
+    use_effect_with(model.opened_count, move |count| {
+        if *count > 0 && has_no_steps {
+            screen.set(Screen { panel: Panel::Machines, ..*screen });
+        } else if *count > 0 && screen.panel == Panel::Machines {
+            screen.set(Screen { panel: Panel::Change, ..*screen });
+        }
+    });
+}
+
+/// Scrolls a long picture to the time that the machines show, whenever that leaves the view.
+#[hook]
+pub(super) fn use_follow_taps(figure: &NodeRef, machines_at: Option<Ms>, layout: &Layout) {
+    let figure = figure.clone();
+    let x = machines_at.map(|at| layout.x(at));
+    let left = x
+        .filter(|x| !(layout.first_seen()..layout.last_seen()).contains(x))
+        .map(|x| x - layout.view.width / 2.0);
+    use_effect_with(machines_at, move |_| {
+        if let Some((figure, left)) = figure.cast::<Element>().zip(left) {
+            figure.set_scroll_left(rounded(left));
         }
     });
 }

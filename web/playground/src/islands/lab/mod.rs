@@ -11,12 +11,13 @@ mod context;
 mod figure_editor;
 mod head;
 mod hooks;
+mod machines;
 mod menu;
 pub mod model;
-mod moment;
 mod more;
 mod names;
 mod picture;
+mod player;
 mod props;
 mod share;
 mod text;
@@ -50,7 +51,10 @@ use fencelab_diagram::{
     layout::{Layout, View},
     words::{self as diagram_words},
 };
-use hooks::{use_panel_of_case, use_play, use_scroll_position, use_wanted_focus};
+use hooks::{
+    use_follow_taps, use_panel_of_case, use_panel_of_opened, use_play, use_scroll_position,
+    use_wanted_focus,
+};
 use model::Model;
 use picture::{compare, low_window};
 use std::rc::Rc;
@@ -58,10 +62,11 @@ use trace::Trace;
 use yew::prelude::*;
 
 fencelab::words! {
-    /// What a narrow lab shows below its picture.
+    /// What a lab shows below its picture. A wide one has the text and the events in sight anyway.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
     pub enum Panel;
 
+    Machines = "machines",
     Change = "change",
     Text = "text",
     Events = "events",
@@ -120,6 +125,15 @@ fn start(props: &LabProps, case: Option<&Recognised<'_>>) -> Start {
     of_case.unwrap_or(Start { short_pauses: props.short_pauses, ..Start::default() })
 }
 
+fn first_panel(props: &LabProps, model: &Model) -> Panel {
+    // Whoever opens a figure in the lab has come for its text.
+    if props.cases.is_none() {
+        return Panel::Text;
+    }
+    let is_new_story = model.has_no_steps() || *model.text == *model.original;
+    if is_new_story { Panel::Machines } else { Panel::Change }
+}
+
 /// The lab.
 #[component]
 pub fn LabIsland(props: &LabProps) -> Html {
@@ -130,8 +144,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     let [root, figure] = [use_node_ref(), use_node_ref()];
     let [live, pinned, verdicts] = [use_surface(), use_surface(), use_surface()];
     let screen = use_state_eq(|| Screen {
-        // Whoever opens a figure in the lab has come for its text.
-        panel: if props.cases.is_some() { Panel::Change } else { Panel::Text },
+        panel: first_panel(props, &model),
         zoom: 1.0,
         speed: 100,
         shows_all_rules: false,
@@ -147,6 +160,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     let case = cases::recognise(cases, &model.text);
     cases::use_answer(case.as_ref(), context);
     use_panel_of_case(case.as_ref().map(|it| it.case.title.clone()), &screen);
+    use_panel_of_opened(&model, &screen);
     share::use_given(&props.given, &model);
     let assumed = use_assumptions(start(props, case.as_ref()), props.assumptions.clone());
     share::use_changes(&root, &props.name, &model, assumed.for_link());
@@ -154,6 +168,8 @@ pub fn LabIsland(props: &LabProps) -> Html {
     let said = use_said(&outcome);
     use_still_page(&figure);
     use_scroll_position(&figure, &model.story, &layout);
+    let machines_at = (screen.panel == Panel::Machines).then(|| model.position().at);
+    use_follow_taps(&figure, machines_at, &layout);
     use_play(model.is_playing(), context, screen.speed);
     use_wanted_focus(&root, context, &screen);
 
@@ -173,7 +189,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
         <div class="fl-view">
             <figure class="fl-figure" ref={figure} aria-label={diagram_words::words(context.lang).diagram_name}>
                 { compare::pinned(&model, &layout, context, &pinned) }
-                { picture::live(&model, &layout, context, &live) }
+                { picture::live(&model, &layout, context, &live, machines_at) }
             </figure>
         </div>
     };
@@ -190,7 +206,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     translatable(html! {
         <div class="fl fl-lab" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={words.editor}
             data-key={autosave.key()} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
-            data-empty={model.has_no_steps().then_some("")} data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
+            data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if model.story.is_of_other_text() { words.text_only } else { words.how } }</p>
             { content }
@@ -200,6 +216,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
 
 fn whole_lab(parts: &LabView, head: Html, picture: Html) -> Html {
     let LabView { model, context, .. } = *parts;
+    let has_machines = parts.screen.panel == Panel::Machines;
     // A narrow lab shows one panel, and the offer has to be in that one.
     let offer = if parts.screen.panel == Panel::Text { denied::view(parts) } else { None };
     html! {
@@ -208,7 +225,7 @@ fn whole_lab(parts: &LabView, head: Html, picture: Html) -> Html {
             { bar::explore_button(parts) }
             { head }
             { picture }
-            { moment::player(parts) }
+            { player::view(parts) }
             { panel_buttons(parts) }
             <div class="fl-lab-sheet">
                 <div class="fl-lab-left">
@@ -216,15 +233,21 @@ fn whole_lab(parts: &LabView, head: Html, picture: Html) -> Html {
                     { text::view(parts, offer) }
                 </div>
                 <div class="fl-lab-right">
+                    <div class="fl-lab-machines">{ has_machines.then(|| machines::view(parts)) }</div>
                     { change::view(parts) }
-                    <Trace story={model.settled_story().clone()} at={model.stand.map(|stand| stand.at)}
-                        blamed={model.settled_story().blamed(model.lit)} context={context.clone()} />
+                    <div>{ (!has_machines || parts.props.still).then(|| trace(model, context)) }</div>
                 </div>
             </div>
             { menu::foot(parts) }
             <div class="fl-menu-part">{ menu::view(model, context) }</div>
         </div>
     }
+}
+
+fn trace(model: &Model, context: &Context) -> Html {
+    let story = model.settled_story();
+    let at = model.stand.map(|stand| stand.at);
+    html! { <Trace story={story.clone()} {at} blamed={story.blamed(model.lit)} context={context.clone()} /> }
 }
 
 #[hook]

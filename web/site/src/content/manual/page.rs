@@ -34,6 +34,8 @@ pub enum Block {
     Timeline {
         line: usize,
         text: String,
+        /// Whether the word `machines` follows its language.
+        has_machines: bool,
     },
     Quiz {
         line: usize,
@@ -197,7 +199,7 @@ fn example(events: &[Placed]) -> Option<Block> {
         return None;
     };
     if **language == *TIMELINE {
-        return Some(Block::Timeline { line: *line, text: plain(events) });
+        return Some(Block::Timeline { line: *line, text: plain(events), has_machines: false });
     }
     if &**language != "markdown" {
         return None;
@@ -206,7 +208,10 @@ fn example(events: &[Placed]) -> Option<Block> {
     let [inner] = <[_; 1]>::try_from(code_blocks(&plain(events))).ok()?;
     let line = line + inner.line;
     match inner.fence.language.as_str() {
-        TIMELINE => Some(Block::Timeline { line, text: inner.text }),
+        TIMELINE => {
+            let has_machines = inner.fence.words.iter().any(|word| word.name == "machines");
+            Some(Block::Timeline { line, text: inner.text, has_machines })
+        }
         QUIZ => Some(Block::Quiz { line, text: inner.text }),
         _ => None,
     }

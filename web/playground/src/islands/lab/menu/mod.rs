@@ -10,11 +10,11 @@ use super::{
         number::Number,
     },
     context::{Context, Want},
+    machines::start_over_button,
     model::Model,
 };
 use crate::ui::list::each;
 use fencelab::{
-    Run,
     edit::suggestion::{Suggestion, SuggestionKind, suggestions},
     ids::{Cast, ClientId, LockId, StoreId},
     sim::Place,
@@ -55,6 +55,7 @@ pub(super) fn foot(parts: &LabView) -> Html {
     html! {
         <div class="fl-lab-foot">
             <RenameMenu document={model.settled_document().clone()} shows_values={parts.case.is_none()} context={parts.context.clone()} />
+            { start_over_button(parts) }
             { add_button(parts) }
             // In a new tab, since a frame or a browser without storage would lose the text.
             <a href={props.syntax.clone()} hidden={props.syntax.is_none()} target="_blank" rel="noopener">{ words.syntax }</a>
@@ -84,18 +85,6 @@ fn places(model: &Model) -> Vec<Place> {
     clients.chain(locks).chain(stores).collect()
 }
 
-/// The time for this client's next step, if another client holds the lock and is paused when its lease ends: just after
-/// that end. Any earlier, this client would only be denied the lock.
-fn after_paused_holder(run: &Run, place: Place, at: Ms) -> Option<Ms> {
-    let Place::Client(client) = place else { return None };
-    let mut leases = run.leases.iter();
-    let lease =
-        leases.find(|lease| lease.client != client && (lease.from..lease.until).contains(&at))?;
-    let mut pauses = run.pauses.iter().filter(|pause| pause.client == lease.client);
-    let sleeps = pauses.any(|pause| (pause.from..pause.until).contains(&lease.until));
-    sleeps.then(|| lease.until.plus(NEXT_STEP))
-}
-
 fn name_of(place: Place, cast: &Cast) -> &str {
     match place {
         Place::Client(client) => cast.client(client).raw(),
@@ -115,8 +104,7 @@ fn lease_field(model: &Model, context: &Context, place: Place) -> Option<Html> {
 fn lane_buttons(model: &Model, context: &Context, spot: Spot) -> Html {
     let buttons = places(model).into_iter().map(|place| {
         let name = name_of(place, model.story.cast()).to_owned();
-        let at = after_paused_holder(&model.story.run, place, spot.at).unwrap_or(spot.at);
-        let (context, moved) = (context.clone(), Spot { lane: lane_of_place(place), at });
+        let (context, moved) = (context.clone(), Spot { lane: lane_of_place(place), ..spot });
         let onclick = Callback::from(move |_: MouseEvent| context.tell(Action::Spot(Some(moved))));
         let is_chosen = place == spot.lane.place();
         html! { <button type="button" aria-pressed={is_chosen.to_string()} {onclick}>{ name }</button> }
@@ -217,21 +205,4 @@ fn left(context: &Context) -> Callback<FocusEvent> {
 fn leave(context: &Context) {
     context.want.set(Want::Stop);
     context.tell(Action::Spot(None));
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use fencelab::{run, timeline::parse};
-
-    #[test]
-    fn another_client_begins_after_the_lease_of_a_paused_holder() {
-        let [a, b] = [0, 1].map(|id| Place::Client(ClientId(id)));
-        let story = |pause: &str| {
-            run(&parse(&format!("lock L\n0s A acquire\n1s A pause {pause}")).timeline)
-        };
-        assert_eq!(after_paused_holder(&story("15s"), b, Ms(2_000)), Some(Ms(11_000)));
-        assert_eq!(after_paused_holder(&story("15s"), a, Ms(2_000)), None);
-        assert_eq!(after_paused_holder(&story("5s"), b, Ms(2_000)), None);
-    }
 }

@@ -1,7 +1,7 @@
 //! The undo history: the texts before and after the current one.
 
 use super::HandleId;
-use std::rc::Rc;
+use crate::machines::Version;
 
 /// The maximum number of undo steps.
 const UNDO_MAX: usize = 200;
@@ -21,8 +21,8 @@ pub(super) enum Streak {
 /// The texts to undo and redo to. Each change copies the editor's state, and the copies share these texts.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct History {
-    undo: Vec<Rc<str>>,
-    redo: Vec<Rc<str>>,
+    undo: Vec<Version>,
+    redo: Vec<Version>,
     streak: Option<Streak>,
 }
 
@@ -43,20 +43,20 @@ impl History {
     }
 
     /// Records the text before a change. Changes of one streak are one undo step.
-    pub(super) fn change(&mut self, text: &str, streak: Option<Streak>) {
+    pub(super) fn change(&mut self, version: Version, streak: Option<Streak>) {
         if !self.goes_on(streak) {
-            self.remember(text);
+            self.remember(version);
         }
         self.streak = streak;
     }
 
     /// Adds an undo step and clears the redo steps.
-    pub(super) fn remember(&mut self, text: &str) {
+    pub(super) fn remember(&mut self, version: Version) {
         self.streak = None;
         if self.undo.len() == UNDO_MAX {
             self.undo.remove(0);
         }
-        self.undo.push(text.into());
+        self.undo.push(version);
         self.redo.clear();
     }
 
@@ -66,18 +66,18 @@ impl History {
     }
 
     /// Undoes: the text before `now`.
-    pub(super) fn back(&mut self, now: &str) -> Option<Rc<str>> {
+    pub(super) fn back(&mut self, now: Version) -> Option<Version> {
         self.streak = None;
-        let text = self.undo.pop()?;
-        self.redo.push(now.into());
-        Some(text)
+        let version = self.undo.pop()?;
+        self.redo.push(now);
+        Some(version)
     }
 
     /// Redoes: the text after `now`.
-    pub(super) fn forward(&mut self, now: &str) -> Option<Rc<str>> {
+    pub(super) fn forward(&mut self, now: Version) -> Option<Version> {
         self.streak = None;
-        let text = self.redo.pop()?;
-        self.undo.push(now.into());
-        Some(text)
+        let version = self.redo.pop()?;
+        self.undo.push(now);
+        Some(version)
     }
 }

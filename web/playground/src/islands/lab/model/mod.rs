@@ -8,24 +8,26 @@ mod history;
 mod numbers;
 mod reduce;
 mod selection;
+mod taps;
 #[cfg(test)]
 mod tests;
 
 pub use drag::Drag;
 
 use super::action::Limit;
-use crate::explorer::Example;
+use crate::{explorer::Example, machines::Version};
 use fencelab::{
     edit::{
         compare::{Difference, compare},
         delete,
         drag::HandleKind,
         duplicate, insert,
+        taps::Position,
     },
     program::Document,
     sim::Event,
     time::Ms,
-    timeline::{Code, Edit, is_newline},
+    timeline::{Code, Edit, Parsed, is_newline},
     verdict::Property,
 };
 use fencelab_diagram::{
@@ -38,15 +40,6 @@ use fencelab_lesson::has_tokens;
 use history::{History, Streak};
 use numbers::ChangedNumber;
 use std::rc::Rc;
-
-/// The position of the playhead.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Stand {
-    /// The time.
-    pub at: Ms,
-    /// The number of events so far; several may happen at the same time.
-    pub seen: usize,
-}
 
 /// Feedback on the reader's last action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -79,7 +72,13 @@ pub struct Model {
     /// The selected free spot in a lane.
     pub spot: Option<Spot>,
     /// The position of the playhead; `None` is the end.
-    pub stand: Option<Stand>,
+    pub stand: Option<Position>,
+    /// The time that the last tap has led to. No line says so if the reader has only waited.
+    waited_until: Ms,
+    /// The story from before "Start over". Workers write what they wrote there.
+    pub earlier_story: Option<Rc<Parsed>>,
+    /// Counts the texts that were opened, as opposed to typed or tapped.
+    pub opened_count: u32,
     /// How far the story is, while it plays.
     pub playback: Option<Playback>,
     /// Whether the answer about every order is open.
@@ -130,6 +129,9 @@ impl Model {
             slider: Slider::default(),
             spot: None,
             stand: None,
+            waited_until: Ms::ZERO,
+            earlier_story: None,
+            opened_count: 0,
             playback: None,
             is_exploring: false,
             is_proved: false,
@@ -232,7 +234,7 @@ impl Model {
     pub fn axis_end(&self) -> Ms {
         let own = self.drag.as_ref().map_or_else(|| self.story.axis_end(), |drag| drag.axis_end);
         let pinned = self.pinned.as_ref().map_or(Ms::ZERO, |pinned| pinned.story.axis_end());
-        own.max(pinned)
+        own.max(pinned).max(self.waited_until)
     }
 
     /// The layout of the diagram. Its width is fixed during a drag, even if the number of events changes, so that the
@@ -288,6 +290,7 @@ impl Model {
     fn show(&mut self, text: String) {
         let mut document = Document::parse(&text);
         self.text = text;
+        self.waited_until = Ms::ZERO;
         // A slider or a field moves lines without sorting them, so times that go backward are then no sign of a typo.
         if self.is_of_figure || !self.moved_lines().is_empty() {
             document.diagnostics.retain(|found| found.code() != Code::OutOfOrder);
@@ -337,7 +340,7 @@ impl Model {
         if text == self.text {
             return;
         }
-        self.history.change(&self.text, streak);
+        self.history.change(self.version(), streak);
         let before = self.own_story.clone();
         self.show(text);
         let is_typed_or_given = matches!(streak, Some(Streak::Typing | Streak::Given));
@@ -379,7 +382,7 @@ impl Model {
         if !keep {
             self.show(before.to_owned());
         } else if self.text != before {
-            self.history.remember(before);
+            self.history.remember(Version::of(before));
         }
         self.history.end_streak();
         self.look_again();
@@ -394,13 +397,14 @@ impl Model {
             self.replaced = Some(self.text.as_str().into());
         }
         self.has_typed = false;
+        self.earlier_story = None;
         self.change(text, streak);
     }
 
     /// The same editor, with what the page had replaced before a reload.
     pub(crate) fn after(mut self, replaced: Option<String>) -> Self {
         if let Some(text) = replaced {
-            self.history.remember(&text);
+            self.history.remember(Version::of(&text));
             self.replaced = Some(text.into());
         }
         self
@@ -414,9 +418,14 @@ impl Model {
         self
     }
 
-    fn restore(&mut self, text: Option<Rc<str>>) {
-        if let Some(text) = text {
-            self.show(text.to_string());
+    fn version(&self) -> Version {
+        Version { text: self.text.as_str().into(), waited_until: self.waited_until }
+    }
+
+    fn restore(&mut self, version: Option<Version>) {
+        if let Some(version) = version {
+            self.show(version.text.to_string());
+            self.waited_until = version.waited_until;
             self.look_again();
         }
     }

@@ -1,8 +1,8 @@
 //! Applies each action to the state of an editor.
 
-use super::{Model, Stand, history::Streak};
+use super::{Model, history::Streak};
 use crate::islands::lab::action::{Action, Direction};
-use fencelab::{time::Ms, timeline::set_policy};
+use fencelab::{edit::taps::Position, time::Ms};
 use fencelab_diagram::{
     controls::Still,
     story::{Playback, StopId, lanes_of, walk},
@@ -22,7 +22,7 @@ impl Reducible for Model {
 
 impl Model {
     pub(super) fn stand(&mut self, at: Option<Ms>) {
-        self.stand = at.map(|at| Stand { at, seen: self.story.seen_at(at) });
+        self.stand = at.map(|at| Position { at, seen: self.story.seen_at(at) });
     }
 
     /// Steps to the next or previous event. After the last one comes the end, and after the end the first one.
@@ -35,7 +35,7 @@ impl Model {
             Direction::On => seen + 1,
         };
         let last = events.get(seen.saturating_sub(1));
-        self.stand = last.map(|event| Stand { at: event.at, seen });
+        self.stand = last.map(|event| Position { at: event.at, seen });
         self.playback = None;
     }
 
@@ -43,7 +43,7 @@ impl Model {
     fn play(&mut self, playback: Option<Playback>) {
         self.playback = playback;
         self.stand =
-            playback.map(|Playback { frame, .. }| Stand { at: frame.now, seen: frame.told });
+            playback.map(|Playback { frame, .. }| Position { at: frame.now, seen: frame.told });
     }
 
     fn act(&mut self, action: Action) {
@@ -78,12 +78,9 @@ impl Model {
                 }
             }
             Action::Apply(edit) => self.change(edit.apply(&self.text), None),
-            Action::SetPolicy(store, policy) => {
-                let edit = set_policy(&self.document.parsed, store, policy);
-                if let Some(edit) = edit.filter(|_| self.is_current()) {
-                    self.change(edit.apply(&self.text), None);
-                }
-            }
+            Action::SetPolicy(store, policy) => self.set_policy(store, policy),
+            Action::Tap(tap) => self.tap(&tap),
+            Action::StartOver => self.start_over(),
             Action::Grab(id, at) => self.grab(id, Some(at)),
             Action::Pull(pull) => self.pull(|drag, handle| drag.pull(handle, pull)),
             Action::PickUp => self.pick_up(),
@@ -158,15 +155,18 @@ impl Model {
             // During a drag, undo and redo only cancel the drag.
             Action::Undo | Action::Redo if self.drag.is_some() => self.end_drag(false),
             Action::Undo => {
-                let text = self.history.back(&self.text);
-                self.restore(text);
+                let version = self.history.back(self.version());
+                self.restore(version);
             }
             Action::Redo => {
-                let text = self.history.forward(&self.text);
-                self.restore(text);
+                let version = self.history.forward(self.version());
+                self.restore(version);
             }
             Action::Reset => self.open(self.original.to_string(), None),
-            Action::Open(text) => self.open(text, Some(Streak::Given)),
+            Action::Open(text) => {
+                self.opened_count += 1;
+                self.open(text, Some(Streak::Given));
+            }
             Action::Follow(text) => self.open(text, None),
         }
     }

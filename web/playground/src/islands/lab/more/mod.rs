@@ -5,7 +5,7 @@ mod legend;
 mod options;
 mod verdicts;
 
-use super::{LabView, Screen, action::Action, change::inspector, moment};
+use super::{LabView, Screen, action::Action, change::inspector, player};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub(super) fn view(parts: &LabView) -> Html {
         let is_more_open = event.target_unchecked_into::<Element>().has_attribute("open");
         setter.set(Screen { is_more_open, ..screen });
     });
-    let [verdicts, moment, settings, keys] = parts.context.words().more_titles;
+    let [verdicts, settings, keys] = parts.context.words().more_titles;
     let LabView { model, context, .. } = *parts;
     // Paper and the static page have the verdicts, too.
     let has_verdicts = screen.is_more_open || parts.props.still || parts.layout.view.all;
@@ -36,9 +36,8 @@ pub(super) fn view(parts: &LabView) -> Html {
         html! {
             <>
                 <p class="fl-changes">{ inspector::changes(model, context) }</p>
-                <h2 class="fl-title">{ moment }</h2>
-                { moment::view(parts) }
                 <h2 class="fl-title">{ settings }</h2>
+                { player::speeds(parts) }
                 { options::view(model, context) }
                 <h2 class="fl-title fl-keys-title" tabindex="-1">{ keys }</h2>
                 { keys_list::view(context) }

@@ -33,22 +33,35 @@ const SNAP: f64 = 6.0;
 /// An arrow key moves a thumb by a round time of at least this many pixels.
 const STEP: f64 = 8.0;
 
-/// The picture of the reader's text. It has controls, unless it's static.
-pub(super) fn live(model: &Model, layout: &Layout, context: &Context, surface: &Surface) -> Html {
+/// The picture of the reader's text. It has controls, unless it's static. The playhead is at `machines_at` while the
+/// machines are shown.
+pub(super) fn live(
+    model: &Model,
+    layout: &Layout,
+    context: &Context,
+    surface: &Surface,
+    machines_at: Option<Ms>,
+) -> Html {
     let grip = selected_grip(model, layout, context);
     let listener = listener(model, layout, context, grip.as_ref());
-    let shape = draw(model, layout, context, grip.as_ref());
+    let shape = draw(model, layout, context, grip.as_ref(), machines_at);
     surface.show(compare::live(model, context), shape, Some(listener))
 }
 
-fn draw(model: &Model, layout: &Layout, context: &Context, grip: Option<&Grip>) -> Shape {
+fn draw(
+    model: &Model,
+    layout: &Layout,
+    context: &Context,
+    grip: Option<&Grip>,
+    machines_at: Option<Ms>,
+) -> Shape {
     let drag = model.drag.as_ref();
     let controls = Controls {
         help_id: format!("{}-how", context.id),
         held: drag.map(|drag| drag.id),
         snapped: drag.and_then(|drag| drag.snapped),
         spot: model.spot,
-        stand: model.stand.map(|stand| stand.at),
+        stand: machines_at.or(model.stand.map(|stand| stand.at)),
         lit: model.lit,
         is_old: !model.is_current() || model.is_example_old,
     };

@@ -1,0 +1,234 @@
+//! Tests stories that are told by tapping: each tap becomes a line, and the machines show what the simulator has.
+
+use fencelab::{
+    Run,
+    edit::taps::{Position, Tap, Taps, WorkerAction, without_steps},
+    ids::{ClientId, LockId, RowId, StoreId},
+    sim::{Moment, next_tokens},
+    time::Ms,
+    timeline::{Parsed, parse},
+    token::Token,
+};
+
+const SCENE: &str = "lock L  lease 10s  tokens from 41\nstore S\n";
+const ACQUIRE: WorkerAction = WorkerAction::Acquire(LockId(0));
+const RELEASE: WorkerAction = WorkerAction::Release(LockId(0));
+const WRITE: WorkerAction = WorkerAction::Write(StoreId(0), RowId(0));
+const READ: WorkerAction = WorkerAction::Read(StoreId(0), RowId(0));
+const PAUSE: WorkerAction = WorkerAction::Pause;
+const WAKE: WorkerAction = WorkerAction::Wake;
+
+fn by(worker: &str, action: WorkerAction) -> Tap {
+    Tap::Worker(worker.to_owned(), action)
+}
+
+struct Story {
+    parsed: Parsed,
+    run: Run,
+    position: Position,
+    earlier: Option<Parsed>,
+}
+
+impl Story {
+    fn new(text: &str) -> Self {
+        let parsed = parse(text);
+        assert!(parsed.is_readable(), "{text}\n{:?}", parsed.diagnostics);
+        let run = fencelab::run(&parsed.timeline);
+        Self { position: Position::at_end(&run, Ms::ZERO), parsed, run, earlier: None }
+    }
+
+    fn taps(&self) -> Taps<'_> {
+        Taps::new(
+            &self.parsed,
+            &self.run,
+            self.position,
+            self.earlier.as_ref().map(|earlier| &earlier.timeline),
+        )
+    }
+
+    fn after(mut self, taps: &[Tap]) -> Self {
+        for tap in taps {
+            let tapped = self.taps().apply(tap).expect("the tap is allowed");
+            let next = Self::new(&tapped.text);
+            self = Self {
+                position: Position::after_tap(&next.run, tapped.at),
+                earlier: self.earlier,
+                ..next
+            };
+        }
+        self
+    }
+
+    fn cleared(self) -> Self {
+        let cleared = Self::new(&without_steps(&self.parsed));
+        Self { earlier: Some(self.parsed), ..cleared }
+    }
+
+    fn steps(&self) -> Vec<String> {
+        let lines = self.parsed.timeline.lines.iter();
+        let lines = lines.map(|line| self.parsed.whole_line(line.number).of(self.parsed.text()));
+        lines.map(|line| Vec::from_iter(line.split_whitespace()).join(" ")).collect()
+    }
+
+    fn next_token(&self) -> Option<Token> {
+        next_tokens(&self.parsed.timeline, &self.run.events, self.position.seen)[0]
+    }
+}
+
+#[test]
+fn seven_taps_lose_a_write() {
+    let story = Story::new(SCENE).after(&[
+        by("A", ACQUIRE),
+        by("A", PAUSE),
+        Tap::UntilExpiry,
+        by("B", ACQUIRE),
+        by("B", WRITE),
+        by("A", WAKE),
+        by("A", WRITE),
+    ]);
+    let expected = [
+        "0s A acquire",
+        "1s A pause 12s",
+        "10s lease expires",
+        "11s B acquire",
+        "12s B write \"b1\"",
+        "13s A resumes",
+        "14s A write \"a1\"",
+    ];
+    assert_eq!(story.steps(), expected);
+    assert_eq!(story.run.outcome.as_text(), "overwritten");
+    assert_eq!(story.next_token(), Some(Token(43)));
+}
+
+#[test]
+fn a_pause_lasts_until_wake_and_its_worker_is_still_sure_then() {
+    let story =
+        Story::new(SCENE).after(&[by("A", ACQUIRE), by("A", PAUSE)]).after(&vec![Tap::Wait; 30]);
+    assert_eq!(story.position.at, Ms(31_000));
+    assert!(!story.taps().allows(&by("A", WRITE)) && !story.taps().allows(&Tap::UntilExpiry));
+
+    let story = story.after(&[by("A", WAKE)]);
+    assert_eq!(story.steps()[1..], ["1s A pause 31s", "32s A resumes"]);
+    assert!(
+        story.taps().moment().belief(ClientId(0), LockId(0)).is_some_and(|belief| belief.holds)
+    );
+}
+
+#[test]
+fn a_typed_story_goes_on_after_its_last_step_with_its_own_values() {
+    let typed = format!(
+        "{SCENE}A acquire\nA pause 30s\nA write \"price 90\" delay 2s\nexpect S = \"price 90\""
+    );
+    let story = Story::new(&typed).after(&[by("B", ACQUIRE), by("A", WRITE)]);
+    assert_eq!(story.steps()[3..], ["34s B acquire", "35s A write \"price 90\""]);
+}
+
+#[test]
+fn a_tap_in_the_middle_moves_no_other_line_and_wake_cuts_a_pause_short() {
+    let mut story = Story::new(&format!(
+        "{SCENE}0s A acquire\n1s A pause 30s\n2s A write \"a\"\n20s B acquire"
+    ));
+    story.position = Position::after_tap(&story.run, Ms(4_000));
+    let story = story.after(&[Tap::Wait, by("A", WAKE), by("A", RELEASE)]);
+    assert_eq!(
+        story.steps()[1..],
+        ["1s A pause 5s", "2s A write \"a\"", "7s A release", "20s B acquire"]
+    );
+}
+
+#[test]
+fn a_cleared_story_keeps_its_workers_and_what_they_write() {
+    let text = "store Stock rows x = 5 y\n\"pod 1\" read row x\n\"pod 1\" write -1 row x from read\npod2 read row x\n\
+                expect Stock row x = 4\nalways Stock row x >= 0";
+    let story = Story::new(text).cleared();
+    assert_eq!(story.taps().workers(), ["pod 1", "pod2"]);
+    assert_eq!((story.parsed.timeline.expects.len(), story.parsed.timeline.goals.len()), (0, 1));
+
+    let [read, _, write, _, pause] = story.taps().actions(ClientId(1))[..] else {
+        unreachable!("there are two rows, and no lock")
+    };
+    assert_eq!(pause, PAUSE);
+    let story = story.after(&[by("pod2", read), by("pod2", write)]);
+    assert_eq!(story.steps(), ["0s pod2 read row x", "1s pod2 write -1 row x from read"]);
+}
+
+#[test]
+fn a_worker_writes_only_once_it_has_had_the_lock() {
+    let story = Story::new(SCENE).after(&[by("B", ACQUIRE), by("A", ACQUIRE)]);
+    assert_eq!(story.taps().actions(ClientId(0)), [ACQUIRE, WRITE, PAUSE, RELEASE]);
+    assert!(story.taps().allows(&by("B", WRITE)));
+    assert!(story.taps().apply(&by("A", WRITE)).is_none());
+    assert!(Story::new("store S accepts version = read").taps().allows(&by("A", READ)));
+}
+
+#[test]
+fn the_counter_is_the_simulators_at_each_event() {
+    let counted = |text: &str| {
+        let Story { parsed, run, .. } = Story::new(text);
+        let at_each =
+            (0..=run.events.len()).map(|seen| next_tokens(&parsed.timeline, &run.events, seen)[0]);
+        let mut tokens: Vec<_> = at_each.map(|token| token.map(|token| token.0)).collect();
+        tokens.dedup();
+        tokens
+    };
+    let restored = "lock L tokens from 41\nL snapshot\nA acquire\nL restore\nL skip 5";
+    assert_eq!(counted(restored), [41, 42, 41, 46].map(Some));
+    assert_eq!(counted("lock L tokens log from 41\nA acquire\nA release"), [41, 42, 43].map(Some));
+    assert_eq!(counted("lock L tokens from 1 bits 1 refuse\nA acquire"), [Some(1), None]);
+
+    // Waking and acquiring are one task of the simulator.
+    let Story { parsed, run, .. } = Story::new("lock L tokens from 41\nA pause 5s\nA acquire");
+    assert_eq!(next_tokens(&parsed.timeline, &run.events, 2), [Some(Token(41))]);
+    assert_eq!(next_tokens(&parsed.timeline, &run.events, 3), [Some(Token(42))]);
+}
+
+#[test]
+fn an_untouched_row_has_its_stores_watermark() {
+    let Story { parsed, .. } = Story::new("store S accepts token > seen watermark from 42");
+    let row = Moment::default().row_with_watermark(&parsed.timeline, StoreId(0), RowId(0));
+    assert_eq!(row.watermark, Some(Token(42)));
+
+    let shared = "lock L\nstore S accepts token > seen watermark shared\nA acquire\nA write \"a\" row x\n\
+                  9s A read row y\nexpect S row y watermark = 1 at 5s";
+    assert!(Story::new(shared).run.all_passed());
+}
+
+#[test]
+fn any_taps_make_a_valid_story_whose_past_stays_as_it_was() {
+    let scenes = [
+        SCENE,
+        "lock L lease 3s queue\nlock M lease forever\nstore S rows x y accepts key once\nstore T accepts token + operation > seen",
+        "store S = 5 accepts version = read\n甲 write -1 min 0",
+        "lock L on 3 nodes lease 4s\r\nstore S\r\nclient \"Client 1\"",
+    ];
+    let mut seed: usize = 127;
+    for scene in scenes.repeat(5) {
+        let mut story = Story::new(scene);
+        for _ in 0..40 {
+            let taps = story.taps();
+            let mut allowed = vec![Tap::Wait, Tap::UntilExpiry];
+            for (worker, name) in (0..).map(ClientId).zip(taps.workers()) {
+                allowed.extend(taps.actions(worker).into_iter().map(|action| by(name, action)));
+            }
+            allowed.retain(|tap| taps.allows(tap));
+            seed = (seed * 75 + 74) % 65_537;
+            let tap = allowed[seed % allowed.len()].clone();
+
+            let times = |story: &Story, until| {
+                let past = story.run.events.iter().filter(|event| event.at <= until);
+                past.map(|event| (event.at, event.kind.place())).collect::<Vec<_>>()
+            };
+            let now = story.position.at;
+            let had_steps = !story.parsed.timeline.lines.is_empty();
+            let before = times(&story, now);
+            story = story.after(std::slice::from_ref(&tap));
+            let text = story.parsed.text();
+            assert!(
+                !had_steps || times(&story, now) == before,
+                "{tap:?} changed the past:\n{text}"
+            );
+            assert_eq!(story.run.unmet_expectations().count(), 0, "{text}");
+            assert_eq!(Position::at_end(&story.run, story.position.at), story.position, "{text}");
+        }
+    }
+}

@@ -1,0 +1,82 @@
+// The three machines on the site's pages. Their rules are tested in Rust, and their boxes in web/playground/tests/machines.rs.
+import { expect, type Locator } from "@playwright/test";
+import { paste } from "./editor";
+import { test } from "./fixtures";
+import { LANGS, Timeline } from "./lesson";
+
+const LOSE_PRICE = ["A acquire", "A pause", "expire", "B acquire", "B write", "A wake", "A write"];
+
+function button(root: Locator, tap: string): Locator {
+  const [name, worker] = tap.split(" ").reverse();
+  return root.locator(worker ? `[aria-label=${worker}] [name=${name}]` : `[name=${name}]`);
+}
+
+function controls(root: Locator): Locator {
+  return root.locator(".fl-machines :is(button, input)");
+}
+
+function places(root: Locator): Promise<string[]> {
+  return controls(root).evaluateAll((all) => all.map((control) => JSON.stringify(control.getBoundingClientRect())));
+}
+
+/** Taps each, and expects no control to move or to leave the screen. */
+async function tapInPlace(root: Locator, taps: string[]): Promise<void> {
+  for (const control of await controls(root).all()) await expect(control).toBeInViewport({ ratio: 0.99 });
+  const before = await places(root);
+  for (const tap of taps) {
+    const sentence = root.locator(".fl-machine-sentence");
+    const said = await sentence.innerText();
+    await button(root, tap).tap();
+    await expect(sentence).not.toHaveText(said, { useInnerText: true });
+    expect(await places(root), tap).toEqual(before);
+  }
+}
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true });
+
+  for (const lang of LANGS) {
+    test(`${lang}: the front page leads to three tasks, and nothing moves under a finger`, async ({ page }) => {
+      await page.goto(`/${lang}/`);
+      await page.locator("main a[href$='#by-hand']").tap();
+      const root = page.locator("fencelab-machines[data-awake]");
+      await expect(root.locator(".fl-tasks")).toBeInViewport();
+      await tapInPlace(root, LOSE_PRICE);
+      await expect(root.locator("[data-done]")).toHaveCount(1);
+
+      await root.locator("[value='token >= seen']").tap();
+      await expect(root.locator("[data-done]")).toHaveCount(2);
+      await tapInPlace(root, ["start-over", "A acquire", "expire", "A write"]);
+      await expect(root.locator("[data-done]")).toHaveCount(3);
+    });
+
+    test(`${lang}: the lab opens on the machines, which fit the screen`, async ({ page }) => {
+      await page.goto(`/${lang}/lab/`);
+      const lab = new Timeline(page, lang);
+      await expect(lab.editor).toBeAttached();
+      await tapInPlace(lab.root, ["start-over", ...LOSE_PRICE]);
+      await expect(lab.text).toHaveValue(/14s +A write "(price |价格)90"/);
+    });
+  }
+
+  test("after a mistake, the lab's editor keeps its lines, and the repair is in sight", async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    const lab = await Timeline.open(page, "en");
+    await lab.showPanel("text");
+    await paste(lab.text, (await lab.text.inputValue()).replace("A pause", "A pasue"));
+    await expect(lab.button("change to pause")).toBeInViewport({ ratio: 0.99 });
+    const editor = await lab.root.locator(".fl-source").boundingBox();
+    expect(editor?.height).toBeGreaterThan(150);
+  });
+});
+
+test("by keyboard, a token travels to its worker, unless motion is reduced", async ({ page }) => {
+  await page.goto("/en/02-timeline/#by-hand");
+  const root = page.locator("fencelab-machines[data-awake]");
+  await button(root, "A acquire").press("Enter");
+  const token = root.locator("[aria-label=A] .fl-machine-token");
+  await expect(token).toHaveCSS("animation-name", "fl-token-travels");
+  await expect(button(root, "A acquire")).toBeFocused();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await expect(token).toHaveCSS("animation-name", "none");
+});

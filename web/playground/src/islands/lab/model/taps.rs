@@ -1,0 +1,64 @@
+//! What the buttons of the three machines do to the lab's text.
+
+use super::Model;
+use fencelab::{
+    edit::taps::{Position, Tap, Taps, without_steps},
+    ids::StoreId,
+    store::Policy,
+    time::Ms,
+    timeline::set_policy,
+};
+use fencelab_diagram::controls::Slider;
+
+impl Model {
+    /// Where the machines are: at the playhead, or else where the story goes on.
+    #[must_use]
+    pub fn position(&self) -> Position {
+        self.stand.unwrap_or_else(|| Position::at_end(&self.calm_story().run, self.waited_until))
+    }
+
+    pub(super) fn tap(&mut self, tap: &Tap) {
+        self.end_drag(true);
+        let earlier_story = self.earlier_story.as_ref().map(|parsed| &parsed.timeline);
+        let taps = Taps::new(&self.story.parsed, &self.story.run, self.position(), earlier_story);
+        let Some(tapped) = taps.apply(tap).filter(|_| self.takes_statements()) else { return };
+
+        self.history.change(self.version(), None);
+        self.has_typed = true;
+        self.playback = None;
+        self.show(tapped.text);
+        // Finding a slider runs the story hundreds of times, and a tap has to be quick.
+        self.slider = Slider::default();
+
+        let is_at_end = tapped.at >= Position::last_step(&self.story.run);
+        if is_at_end {
+            self.stand = None;
+            self.waited_until = tapped.at;
+        } else {
+            self.stand = Some(Position::after_tap(&self.story.run, tapped.at));
+        }
+    }
+
+    /// Replays the same story under another rule.
+    pub(super) fn set_policy(&mut self, store: StoreId, policy: Policy) {
+        let edit = set_policy(&self.document.parsed, store, policy);
+        if let Some(edit) = edit.filter(|_| self.is_current()) {
+            let waited_until = self.waited_until;
+            self.change(edit.apply(&self.text), None);
+            self.waited_until = waited_until;
+        }
+    }
+
+    pub(super) fn start_over(&mut self) {
+        if !self.takes_statements() {
+            return;
+        }
+        if !self.has_no_steps() && self.earlier_story.is_none() {
+            self.earlier_story = Some(self.story.parsed.clone());
+        }
+        self.playback = None;
+        self.stand = None;
+        self.change(without_steps(&self.story.parsed), None);
+        self.waited_until = Ms::ZERO;
+    }
+}

@@ -1,0 +1,81 @@
+//! The three machines in a lesson, or in somebody's own page: the reader is the workers, and may have tasks.
+
+mod picture;
+mod state;
+mod tasks;
+
+use crate::{
+    figures::FigureProps,
+    machines::{Machines, words::words},
+    ui::{share::use_changes, text_area::text_area, translatable::translatable},
+};
+use fencelab::printable::visible;
+use fencelab_diagram::{controls::text_mistakes, words as diagram_words};
+use state::{Action, State};
+use yew::prelude::*;
+
+/// The machines, with their picture and their text.
+#[component]
+pub fn MachinesIsland(props: &FigureProps) -> Html {
+    let state = use_reducer(|| State::new(props));
+    let dispatcher = state.dispatcher();
+    let dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
+    let on_request =
+        use_callback(dispatch.clone(), |request, dispatch| dispatch.emit(Action::Request(request)));
+    let root = use_node_ref();
+    use_changes(&root, state.typed.text(), state.story.headline.as_text(), false);
+    let picture = picture::use_picture(props, &state);
+
+    let lang = props.lang;
+    let title = state.typed.figure().title.as_deref().map(visible);
+    let obstacle = state.broken_text.as_ref().map(|_| diagram_words::words(lang).picture_is_old);
+    let editor = state.is_editor_open.then(|| {
+        text_area(
+            state.text(),
+            text_mistakes(state.text(), lang),
+            lang,
+            &dispatch.reform(Action::Type),
+        )
+    });
+    translatable(html! {
+        <div class="fl-fig fl-by-hand" ref={root} lang={lang.as_tag()}>
+            <p class="fl-fig-title" hidden={title.is_none()}>{ title.unwrap_or_default() }</p>
+            { tasks::view(props, &state, &dispatch) }
+            <div class="fl-by-hand-parts">
+                <div>
+                    <Machines {lang} id={format!("fl-{}-{}", props.lesson, props.name)} story={state.story.clone()}
+                        typed={state.typed.clone()} earlier_story={state.original.clone()} position={state.position()}
+                        setup={props.setup.clone()} obstacle={obstacle.map(AttrValue::from)}
+                        on_request={(!props.still).then_some(on_request)} />
+                    { foot(props, &state, &dispatch) }
+                </div>
+                <div>
+                    <div>{ editor }</div>
+                    { picture }
+                </div>
+            </div>
+        </div>
+    })
+}
+
+fn foot(props: &FigureProps, state: &State, dispatch: &Callback<Action>) -> Html {
+    let words = words(props.lang);
+    // As in the boxes, a button that can't be used keeps the keyboard's focus.
+    let button = |name: &'static str,
+                  label: &'static str,
+                  is_allowed: bool,
+                  action: fn() -> Action| {
+        let onclick = (is_allowed && !props.still).then(|| dispatch.reform(move |_| action()));
+        html! { <button type="button" {name} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ label }</button> }
+    };
+    let start_over =
+        if state.is_at_start() && state.has_steps() { words.clear } else { words.start_over };
+    html! {
+        <div class="fl-foot">
+            { button("undo", words.undo, state.can_undo(), || Action::Undo) }
+            { button("start-over", start_over, state.has_steps() || !state.is_at_start(), || Action::StartOver) }
+            <button type="button" name="text" aria-expanded={state.is_editor_open.to_string()} disabled={props.still}
+                onclick={dispatch.reform(|_| Action::ToggleEditor)}>{ words.edit_text }</button>
+        </div>
+    }
+}

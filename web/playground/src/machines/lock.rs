@@ -1,0 +1,109 @@
+//! The boxes of each lock: the lock service with its holder, and the counter with its next token.
+
+use super::{MachinesContext, token::counter_place, words};
+use fencelab::{
+    ids::LockId,
+    lease::Grant,
+    sim::{Change, Event, EventKind, Place, next_tokens},
+    time::Ms,
+    token::{Token, TokenSource},
+};
+use fencelab_diagram::{
+    paint::colour_in,
+    story::{Lane, token_text, without_article},
+};
+use yew::prelude::*;
+
+pub(super) fn boxes<'a>(
+    view: &'a MachinesContext,
+    lanes: &'a [Lane],
+) -> impl Iterator<Item = Html> {
+    let story = view.story;
+    let next =
+        view.has_tokens.then(|| next_tokens(story.timeline(), &story.run.events, view.past.len()));
+    lanes.iter().filter_map(move |lane| {
+        let Lane::Lock(lock) = *lane else { return None };
+        // A lock on several nodes has no tokens.
+        let next = next.as_ref().filter(|_| story.timeline().locks[lock.index()].nodes == 0);
+        Some(html! {
+            <div class="fl-machine-service">
+                { service(view, lock) }
+                { next.map(|next| counter(view, lock, next[lock.index()])) }
+            </div>
+        })
+    })
+}
+
+fn service(view: &MachinesContext, lock: LockId) -> Html {
+    let lang = view.props.lang;
+    let cast = view.story.cast();
+    let mut title = words(lang).lock_service.to_owned();
+    if cast.locks.len() > 1 {
+        title = format!("{title} · {}", without_article(&cast.lock(lock).to_string()));
+    }
+
+    let grant = view.taps.moment().grant(lock);
+    let (state, detail) = match grant {
+        Some(grant) => {
+            (words::held_by(&view.worker_name(grant.holder), lang), time_left(view, grant))
+        }
+        None => (words(lang).free.to_owned(), why_free(view, lock)),
+    };
+    let colour = grant.map(|grant| colour_in(cast, grant.holder).to_string());
+    let percent = grant.map_or(0, |grant| percent_left(view, lock, grant));
+    html! {
+        <div class="fl-machine fl-machine-lock" role="group" aria-label={title.clone()} data-changed={view.changed(Place::Lock(lock))}>
+            <small aria-hidden="true">{ title }</small>
+            <b data-colour={colour.clone()}>{ state }</b>
+            <svg data-colour={colour} aria-hidden="true"><rect width={format!("{percent}%")} height="100%" /></svg>
+            <small>{ detail }</small>
+        </div>
+    }
+}
+
+fn time_left(view: &MachinesContext, grant: Grant) -> String {
+    if grant.expires_at == Ms::FOREVER {
+        return words(view.props.lang).never_expires.to_owned();
+    }
+    let left = grant.expires_at.minus(view.props.position.at);
+    words::expires_in(&view.story.spell(left), view.props.lang)
+}
+
+fn percent_left(view: &MachinesContext, lock: LockId, grant: Grant) -> u64 {
+    let left = grant.expires_at.minus(view.props.position.at);
+    let lease = view.story.timeline().locks[lock.index()].lease.value.max(left).max(Ms(1));
+    (u64::from(left.0) * 100).div_ceil(u64::from(lease.0))
+}
+
+fn why_free(view: &MachinesContext, lock: LockId) -> String {
+    let lang = view.props.lang;
+    let frees = |event: &&Event| event.changes.contains(&Change::Lock { lock, grant: None });
+    let Some(event) = view.past.iter().rfind(frees) else {
+        return words(lang).never_held.to_owned();
+    };
+    let time = view.story.spell(event.at);
+    match event.kind {
+        EventKind::LeaseExpired { client, .. } => {
+            words::expired_at(&view.worker_name(client), &time, lang)
+        }
+        _ => words::freed_at(&time, lang),
+    }
+}
+
+fn counter(view: &MachinesContext, lock: LockId, next: Option<Token>) -> Html {
+    let words = words(view.props.lang);
+    let timeline = view.story.timeline();
+    let (value, detail) = match (timeline.locks[lock.index()].tokens.value, next) {
+        (TokenSource::Uuid, _) => ("UUID".to_owned(), words.uuid),
+        (TokenSource::ClientTime, _) => (words.clock.to_owned(), words.client_time),
+        (_, Some(next)) => (token_text(next, timeline), words.comes_next),
+        (_, None) => ("–".to_owned(), words.used_up),
+    };
+    html! {
+        <div class="fl-machine fl-machine-counter" role="group" aria-label={words.counter}>
+            <small aria-hidden="true">{ words.counter }</small>
+            <b data-place={counter_place(lock)}>{ value }</b>
+            <small>{ detail }</small>
+        </div>
+    }
+}

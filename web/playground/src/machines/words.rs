@@ -1,0 +1,101 @@
+//! The texts of the three machines.
+
+fencelab_lesson::texts! {
+    /// Those that have no name or number in them.
+    pub fn words() -> Words {
+        machines = { zh: "锁服务、令牌计数器和存储", en: "The lock service, the token counter and the store" },
+        time = { zh: "时间", en: "Time" },
+        one_second = { zh: "+1秒", en: "+1 s" },
+        until_expiry = { zh: "等到锁过期", en: "Until it expires" },
+        nothing_yet = { zh: "还没有人动手。点客户端的按钮开始。", en: "Nothing has happened yet. Tap a worker's button." },
+        time_passes = { zh: "时间过去了，什么也没发生。", en: "Time passes, and nothing happens." },
+
+        lock_service = { zh: "锁服务", en: "Lock service" },
+        free = { zh: "空闲", en: "free" },
+        never_held = { zh: "还没有人拿到过", en: "nobody has had it yet" },
+        never_expires = { zh: "永不过期", en: "never expires" },
+        counter = { zh: "令牌计数器", en: "Token counter" },
+        comes_next = { zh: "下一个", en: "comes next" },
+        used_up = { zh: "用完了", en: "none left" },
+        uuid = { zh: "没有顺序", en: "in no order" },
+        client_time = { zh: "取自客户端", en: "of the worker" },
+        clock = { zh: "时钟", en: "clock" },
+
+        acquire = { zh: "加锁", en: "Acquire" },
+        read = { zh: "读取", en: "Read" },
+        pause = { zh: "暂停", en: "Pause" },
+        wake = { zh: "唤醒", en: "Wake" },
+        release = { zh: "释放", en: "Release" },
+        token = { zh: "令牌", en: "token " },
+        running = { zh: "在运行", en: "is running" },
+        crashed = { zh: "崩溃了", en: "has crashed" },
+        paused = { zh: "暂停中", en: "is paused" },
+        paused_and_sure = { zh: "暂停中，以为锁还是自己的", en: "is paused, and still sure of its lock" },
+        holds = { zh: "持有锁", en: "holds the lock" },
+        wrongly_sure = { zh: "以为锁还是自己的，其实不是", en: "thinks it holds the lock, but doesn't" },
+        knows_of_loss = { zh: "知道锁已经不是自己的", en: "knows that it no longer holds the lock" },
+        no_lock = { zh: "没有锁", en: "has no lock" },
+        no_lock_or_token = { zh: "没有锁，也还没有令牌", en: "has no lock, and no token yet" },
+        denied = { zh: "加锁被拒绝了", en: "was denied the lock" },
+        queued = { zh: "在排队等锁", en: "waits in line for the lock" },
+        write_done = { zh: "得知写入成功", en: "was told that its write is done" },
+        write_rejected = { zh: "得知写入被拒绝", en: "was told that its write is rejected" },
+
+        empty = { zh: "空", en: "empty" },
+        ignores_tokens = { zh: "不记令牌", en: "remembers no token" },
+        no_token_seen = { zh: "还没见过令牌", en: "has seen no token yet" },
+        null_watermark = { zh: "水位是NULL", en: "its watermark is NULL" },
+        keeps_lock = { zh: "锁也存在这里", en: "keeps the lock, too" },
+        accepted = { zh: "，已接受", en: ", accepted" },
+        rejected = { zh: "，被拒绝", en: ", rejected" },
+        before = { zh: "之前是", en: "before: " },
+
+        undo = { zh: "撤销", en: "Undo" },
+        start_over = { zh: "重新开始", en: "Start over" },
+        clear = { zh: "清空步骤", en: "Clear the steps" },
+        edit_text = { zh: "编辑文本", en: "Edit as text" },
+        hint = { zh: "提示", en: "Hint" },
+        tasks = { zh: "任务", en: "Tasks" },
+        task_done = { zh: "✓ 做到了。", en: "✓ Done. " },
+        all_done = { zh: "✓ 全部完成。你可以接着试别的顺序。", en: "✓ All tasks are done. You can go on, and try other orders." },
+    }
+
+    pub fn held_by(worker: &str) = { zh: "{worker}持有", en: "held by {worker}" },
+    pub fn expires_in(time: &str) = { zh: "{time}后过期", en: "expires in {time}" },
+    pub fn expired_at(worker: &str, time: &str) = { zh: "{worker}的锁在{time}过期", en: "{worker}'s lease ended at {time}" },
+    pub fn freed_at(time: &str) = { zh: "从{time}起空闲", en: "free since {time}" },
+    pub fn store_named(letter: &str) = { zh: "存储{letter}", en: "Store {letter}" },
+    pub fn highest(token: &str) = { zh: "见过的最大令牌：{token}", en: "highest token: {token}" },
+    pub fn last_token(token: &str) = { zh: "最后发来的令牌：{token}", en: "last token: {token}" },
+    pub fn version(number: u32) = { zh: "第{number}版", en: "version {number}" },
+    pub fn write(value: &str) = { zh: "写入{value}", en: "Write {value}" },
+    /// A button's label, where there are several locks or rows.
+    pub fn with_name(action: &str, name: &str) = { zh: "{action}{name}", en: "{action} {name}" },
+    pub fn write_to(value: &str, row: &str) = { zh: "向{row}写入{value}", en: "Write {value} to {row}" },
+    /// What a screen reader calls a worker's button.
+    pub fn of_worker(worker: &str, action: &str) = { zh: "{worker}：{action}", en: "{worker}: {action}" },
+    pub fn has_read(value: &str) = { zh: "读到了{value}", en: "has read {value}" },
+    pub fn holds_named(lock: &str) = { zh: "持有{lock}", en: "holds {lock}" },
+    pub fn wrongly_sure_of(lock: &str) = { zh: "误以为持有{lock}", en: "wrongly thinks it holds {lock}" },
+    pub fn is_paused(worker: &str) = {
+        zh: "{worker}暂停了：代码不再执行，时间照走。",
+        en: "{worker} is paused. It runs no code, but time goes on.",
+    },
+    pub fn overwrites(worker: &str, value: &str, other: &str, lost: &str) = {
+        zh: "{worker}的“{value}”覆盖了{other}的“{lost}”，{other}的写入丢了。",
+        en: "{worker}'s “{value}” overwrites {other}'s “{lost}”. {other}'s write is lost.",
+    },
+    pub fn too_low(store: &str, worker: &str, token: &str, seen: &str) = {
+        zh: "{store}拒绝{worker}的写入：它见过令牌{seen}，而{token}更小。",
+        en: "{store} rejects {worker}'s write: it has seen token {seen}, and {token} is lower.",
+    },
+    pub fn let_in(store: &str, worker: &str, value: &str) = {
+        zh: "{worker}没有锁，{store}还是接受了“{value}”。",
+        en: "{store} accepts “{value}”, although {worker} doesn't hold the lock.",
+    },
+    pub fn let_in_by_fence(store: &str, worker: &str, token: &str) = {
+        zh: "{worker}没有锁，{store}还是接受了令牌{token}：它没见过更大的令牌。",
+        en: "{worker} doesn't hold the lock, but {store} accepts token {token}: it has seen no higher one.",
+    },
+    pub fn task_state(number: usize, count: usize) = { zh: "任务{number}/{count}", en: "Task {number} of {count}" },
+}

@@ -1,0 +1,241 @@
+//! Tests the three machines in a real browser: what a reader taps, and what the boxes then show.
+#![cfg(target_arch = "wasm32")]
+#![cfg(feature = "csr")]
+
+#[path = "support/browser.rs"]
+mod browser;
+
+use browser::{dispatch, event, find, place, settle, translate, words};
+use fencelab::wording::Lang;
+use fencelab_diagram::controls::{Setup, Task, TaskGoal};
+use fencelab_playground::{FigureProps, LabIsland, LabProps, MachinesIsland};
+use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use web_sys::{Element, HtmlElement, HtmlTextAreaElement};
+use yew::{AppHandle, BaseComponent, Renderer};
+
+wasm_bindgen_test_configure!(run_in_browser);
+
+const LESSON: &str = include_str!("../../../lessons/02-timeline/by-hand.tl");
+const SCENE: &str = "lock L  lease 10s  tokens from 41\nstore Database = \"100\"\n";
+const LOSE_PRICE: [&str; 7] =
+    ["A acquire", "A pause", "expire", "B acquire", "B write", "A wake", "A write"];
+
+struct Mounted<Island: BaseComponent> {
+    root: Element,
+    app: Option<AppHandle<Island>>,
+}
+
+async fn block(text: &str, tasks: Vec<Task>, lang: Lang) -> Mounted<MachinesIsland> {
+    let setup = Setup { has_machines: true, tasks, ..Setup::default() };
+    Mounted::new(FigureProps::new("test", "machines", text, setup, lang)).await
+}
+
+async fn lab(name: &str, text: &str) -> Mounted<LabIsland> {
+    let lab = Mounted::new(LabProps::new("machines", name, text, Lang::En)).await;
+    lab.click(".fl-panels [value=machines]").await;
+    lab
+}
+
+impl<Island: BaseComponent> Mounted<Island> {
+    async fn new(props: Island::Properties) -> Self {
+        let root = place();
+        let app = Renderer::<Island>::with_root_and_props(root.clone(), props).render();
+        settle().await;
+        Self { root, app: Some(app) }
+    }
+
+    async fn click(&self, selector: &str) {
+        find::<HtmlElement>(&self.root, selector).click();
+        settle().await;
+    }
+
+    /// Each tap is a button's name, after its worker's if it has one.
+    async fn tap(&self, taps: &[&str]) {
+        for tap in taps {
+            let selector = match tap.split_once(' ') {
+                Some((worker, name)) => format!("[aria-label={worker}] [name={name}]"),
+                None => format!("[name={tap}]"),
+            };
+            self.click(&selector).await;
+        }
+    }
+
+    async fn type_text(&self, text: &str) {
+        let field: HtmlTextAreaElement = find(&self.root, "textarea");
+        field.set_value(text);
+        dispatch(&field, &event("input"));
+        settle().await;
+    }
+
+    fn text(&self) -> String {
+        find::<HtmlTextAreaElement>(&self.root, "textarea").value()
+    }
+
+    fn count(&self, selector: &str) -> u32 {
+        self.root.query_selector_all(selector).expect("a good selector").length()
+    }
+
+    #[track_caller]
+    fn shows(&self, selector: &str, expected: &str) {
+        let shown = words(&find(&self.root, selector));
+        assert!(shown.contains(expected), "{selector} shows {shown:?}, and not {expected:?}");
+    }
+}
+
+impl<Island: BaseComponent> Drop for Mounted<Island> {
+    fn drop(&mut self) {
+        if let Some(app) = self.app.take() {
+            app.destroy();
+        }
+        self.root.remove();
+        let storage = web_sys::window().and_then(|window| window.local_storage().ok()?);
+        storage.expect("this browser stores").clear().expect("it's cleared");
+    }
+}
+
+const SENTENCE: &str = ".fl-machine-sentence[aria-live=polite]";
+
+#[wasm_bindgen_test]
+async fn each_box_shows_the_state_after_a_tap() {
+    let block = block(SCENE, Vec::new(), Lang::En).await;
+    block.shows(".fl-machine-counter", "41");
+    block.tap(&["A acquire", "wait", "wait"]).await;
+    block.shows(".fl-machine-lock", "held by Aexpires in 8s");
+    block.shows(".fl-machine-counter", "42");
+    block.shows(SENTENCE, "2s: Time passes");
+
+    block.tap(&["A pause", "expire"]).await;
+    block.shows(".fl-machine-lock[data-changed]", "freeA's lease ended at 10s");
+    block.shows("[aria-label=A][data-away]", "token 41is paused, and still sure of its lock");
+    block.shows(SENTENCE, "Nobody tells A.");
+
+    block.tap(&["B acquire", "B write", "A wake"]).await;
+    block.shows("[aria-label=A]", "thinks it holds the lock, but doesn't");
+    block.tap(&["A write"]).await;
+    block.shows(".fl-machine-store[data-changed]", "a1before: b1remembers no token");
+    block.shows("[data-impact=harm]", "A's “a1” overwrites B's “b1”.");
+}
+
+#[wasm_bindgen_test]
+async fn switching_the_rule_replays_the_taps_and_undo_takes_each_back() {
+    let block = block(SCENE, Vec::new(), Lang::En).await;
+    block.tap(&LOSE_PRICE).await;
+    block.click("[value='token >= seen']").await;
+    block.shows("[data-impact=blocked]", "it has seen token 42, and 41 is lower.");
+    block.shows(".fl-machine-store", "b1highest token: 42token 41 ✕");
+
+    block.tap(&["wait", "undo"]).await;
+    block.shows(SENTENCE, "14s: Database rejects");
+    block.tap(&["undo", "undo"]).await;
+    block.shows(SENTENCE, "13s: A resumes");
+    block.tap(&["start-over"]).await;
+    block.shows(SENTENCE, "0s: Nothing has happened yet.");
+}
+
+#[wasm_bindgen_test]
+async fn a_button_that_isnt_allowed_does_nothing_and_keeps_the_focus() {
+    let block = block(SCENE, Vec::new(), Lang::En).await;
+    block.tap(&["A write", "A release", "expire"]).await;
+    block.shows(SENTENCE, "0s: Nothing has happened yet.");
+
+    block.tap(&["B acquire"]).await;
+    let expire: HtmlElement = find(&block.root, "[name=expire]");
+    expire.focus().expect("it takes the focus");
+    block.tap(&["expire"]).await;
+    assert_eq!(block.count("[name=expire][aria-disabled]:focus"), 1);
+    block.shows(".fl-machine-worker:first-child b", "A");
+}
+
+#[wasm_bindgen_test]
+async fn each_task_is_ticked_when_a_run_meets_it() {
+    let task = |goal, worker: Option<&str>, say: &str| Task {
+        goal,
+        worker: worker.map(str::to_owned),
+        say: say.to_owned(),
+        hint: format!("hint to {say}"),
+    };
+    let tasks = vec![
+        task(TaskGoal::Lost, Some("B"), "lose"),
+        task(TaskGoal::Rejected, None, "reject"),
+        task(TaskGoal::LetIn, None, "let in"),
+    ];
+    let block = block(LESSON, tasks, Lang::En).await;
+    block.shows("[aria-label=B] [name=write]", "Write price 95");
+    block.tap(&["hint"]).await;
+    block.shows(".fl-tasks p", "hint to lose");
+
+    block.tap(&["B acquire", "expire", "A acquire", "A write", "B write"]).await;
+    assert_eq!(block.count("[data-done]"), 0, "A's write is lost, and not B's");
+    block.tap(&["start-over"]).await;
+    block.tap(&LOSE_PRICE).await;
+    block.shows(".fl-tasks p", "✓ Done. reject");
+    block.click("[value='token >= seen']").await;
+    block.tap(&["start-over", "A acquire", "A write"]).await;
+    assert_eq!(block.count("[data-done]"), 2, "A still holds the lock");
+
+    block.tap(&["expire", "A write"]).await;
+    block.shows(SENTENCE, "it has seen no higher one.");
+    block.shows(".fl-tasks p", "All tasks are done.");
+}
+
+#[wasm_bindgen_test]
+async fn only_what_the_story_has_is_shown() {
+    let without_tokens = block("lock L\nstore S\nA acquire", Vec::new(), Lang::En).await;
+    assert_eq!(without_tokens.count(".fl-machine-counter, .fl-machine-token, [name=read]"), 0);
+
+    let without_lock = block("store S = 5\nA read\nA write -1 from read", Vec::new(), Lang::En).await;
+    assert_eq!(without_lock.count(".fl-machine-lock, [name=acquire], [name=expire]"), 0);
+    without_lock.tap(&["B read"]).await;
+    without_lock.shows("[aria-label=B]", "has read 4");
+
+    let text = "lock L tokens from 41\nlock M tokens uuid\nstore S rows x = 1 y accepts token > seen watermark from 7\nstore T\n\
+                A acquire L\nA acquire M\nA write \"a\" to S row y under L";
+    let several = block(text, Vec::new(), Lang::En).await;
+    assert_eq!([".fl-machine-counter", ".fl-machine-store p"].map(|part| several.count(part)), [2, 3]);
+    several.shows("[aria-label='Store S']", "x 1highest token: 7y ahighest token: 41");
+}
+
+#[wasm_bindgen_test]
+async fn a_story_goes_on_by_hand_after_typing_and_stops_at_a_mistake() {
+    let block = block(SCENE, Vec::new(), Lang::Zh).await;
+    block.tap(&["text"]).await;
+    block.type_text(&format!("{SCENE}5s A aquire")).await;
+    block.tap(&["B acquire"]).await;
+    block.shows(SENTENCE, "文本有错误");
+
+    block.click(".fl-mistake button").await;
+    translate(&block.root);
+    block.tap(&["A write"]).await;
+    assert_eq!(block.text(), format!("{SCENE}5s A acquire\n6s A write \"a1\""));
+    block.shows(SENTENCE, "接受A写入的“a1”");
+}
+
+#[wasm_bindgen_test]
+async fn in_the_lab_taps_and_typing_share_one_text_and_one_history() {
+    let lab = lab("history", LESSON).await;
+    lab.shows("[data-impact=harm].fl-machine-sentence", "14s: A's “price 90” overwrites");
+    lab.tap(&["start-over"]).await;
+    lab.tap(&LOSE_PRICE).await;
+    let steps = |text: &str| {
+        let lines = text.lines().filter(|line| line.starts_with(|sign: char| sign.is_ascii_digit()));
+        Vec::from_iter(lines.flat_map(str::split_whitespace)).join(" ")
+    };
+    assert_eq!(steps(&lab.text()), steps(LESSON));
+
+    lab.type_text(&format!("{}20s B release\n", lab.text())).await;
+    lab.tap(&["wait", "wait", "undo", "A acquire"]).await;
+    assert!(steps(&lab.text()).ends_with("20s B release 22s A acquire"), "{}", lab.text());
+}
+
+#[wasm_bindgen_test]
+async fn the_labs_machines_follow_the_playhead_and_a_program_has_no_taps() {
+    let lab = lab("playhead", LESSON).await;
+    lab.tap(&["later", "later"]).await;
+    lab.shows(".fl-machine-lock", "held by Aexpires in 10s");
+    lab.shows(".fl-machine-store", "price 100");
+
+    lab.tap(&["end"]).await;
+    lab.type_text("lock L\nstore S\nworker A, B:\n  acquire\n  write \"x\"\n  release\n").await;
+    lab.shows(".fl-machine-lock", "free");
+    assert_eq!(lab.count(".fl-machines button:not([aria-disabled])"), 0);
+}
