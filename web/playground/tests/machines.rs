@@ -183,7 +183,8 @@ async fn only_what_the_story_has_is_shown() {
     let without_tokens = block("lock L\nstore S\nA acquire", Vec::new(), Lang::En).await;
     assert_eq!(without_tokens.count(".fl-machine-counter, .fl-machine-token, [name=read]"), 0);
 
-    let without_lock = block("store S = 5\nA read\nA write -1 from read", Vec::new(), Lang::En).await;
+    let without_lock =
+        block("store S = 5\nA read\nA write -1 from read", Vec::new(), Lang::En).await;
     assert_eq!(without_lock.count(".fl-machine-lock, [name=acquire], [name=expire]"), 0);
     without_lock.tap(&["B read"]).await;
     without_lock.shows("[aria-label=B]", "has read 4");
@@ -191,7 +192,10 @@ async fn only_what_the_story_has_is_shown() {
     let text = "lock L tokens from 41\nlock M tokens uuid\nstore S rows x = 1 y accepts token > seen watermark from 7\nstore T\n\
                 A acquire L\nA acquire M\nA write \"a\" to S row y under L";
     let several = block(text, Vec::new(), Lang::En).await;
-    assert_eq!([".fl-machine-counter", ".fl-machine-store p"].map(|part| several.count(part)), [2, 3]);
+    assert_eq!(
+        [".fl-machine-counter", ".fl-machine-store p"].map(|part| several.count(part)),
+        [2, 3]
+    );
     several.shows("[aria-label='Store S']", "x 1highest token: 7y ahighest token: 41");
 }
 
@@ -217,7 +221,8 @@ async fn in_the_lab_taps_and_typing_share_one_text_and_one_history() {
     lab.tap(&["start-over"]).await;
     lab.tap(&LOSE_PRICE).await;
     let steps = |text: &str| {
-        let lines = text.lines().filter(|line| line.starts_with(|sign: char| sign.is_ascii_digit()));
+        let lines =
+            text.lines().filter(|line| line.starts_with(|sign: char| sign.is_ascii_digit()));
         Vec::from_iter(lines.flat_map(str::split_whitespace)).join(" ")
     };
     assert_eq!(steps(&lab.text()), steps(LESSON));

@@ -65,12 +65,12 @@ fn time_left(view: &MachinesContext, grant: Grant) -> String {
     if grant.expires_at == Ms::FOREVER {
         return words(view.props.lang).never_expires.to_owned();
     }
-    let left = grant.expires_at.minus(view.props.position.at);
+    let left = grant.expires_at.minus(view.now);
     words::expires_in(&view.story.spell(left), view.props.lang)
 }
 
 fn percent_left(view: &MachinesContext, lock: LockId, grant: Grant) -> u64 {
-    let left = grant.expires_at.minus(view.props.position.at);
+    let left = grant.expires_at.minus(view.now);
     let lease = view.story.timeline().locks[lock.index()].lease.value.max(left).max(Ms(1));
     (u64::from(left.0) * 100).div_ceil(u64::from(lease.0))
 }

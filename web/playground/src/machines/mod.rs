@@ -3,6 +3,7 @@
 //! The lab and `islands/machines` show [`Machines`]. Each owns its text, and changes it when a [`MachinesRequest`] comes.
 //! What a tap does to a text is in `fencelab::edit::taps`.
 
+mod ahead;
 mod lock;
 mod sentence;
 mod store;
@@ -11,6 +12,7 @@ mod version;
 pub mod words;
 mod worker;
 
+pub use ahead::ShownStory;
 pub use version::Version;
 
 use crate::ui::{
@@ -18,11 +20,11 @@ use crate::ui::{
     translatable::translatable,
 };
 use fencelab::{
-    edit::taps::{Position, Tap, Taps},
+    edit::taps::{Tap, Taps},
     ids::{ClientId, StoreId},
     sim::{Event, EventKind, Place},
     store::Policy,
-    timeline::Parsed,
+    time::Ms,
     wording::Lang,
 };
 use fencelab_diagram::{
@@ -48,13 +50,7 @@ pub struct MachinesProps {
     pub lang: Lang,
     /// Unique among the islands of the page.
     pub id: AttrValue,
-    /// The run, with the names that readers see.
-    pub story: Rc<Story>,
-    /// The story's text, with its own names.
-    pub typed: Rc<Parsed>,
-    /// The story from before its steps were cleared. Workers write what they wrote there.
-    pub earlier_story: Option<Rc<Parsed>>,
-    pub position: Position,
+    pub shown: ShownStory,
     /// The author's names and rules.
     #[prop_or_default]
     pub setup: Rc<Setup>,
@@ -71,15 +67,18 @@ pub struct MachinesProps {
 /// The boxes, the clock, and the sentence about the last step.
 #[component]
 pub fn Machines(props: &MachinesProps) -> Html {
-    let story = &*props.story;
-    let earlier_story = props.earlier_story.as_ref().map(|parsed| &parsed.timeline);
-    let past = props.position.past(&story.run);
+    let on_tap = props.on_request.clone().unwrap_or_default().reform(MachinesRequest::Tap);
+    let (shown, on_tap) = ahead::use_ahead(&props.shown, &props.setup, on_tap);
+    let story = &*shown.story;
+    let past = shown.position.past(&story.run);
     let view = MachinesContext {
         props,
         story,
-        taps: Taps::new(&props.typed, &story.run, props.position, earlier_story),
+        now: shown.position.at,
+        taps: shown.taps(),
+        on_tap,
         past,
-        step: latest_step(past, props.position),
+        step: latest_step(past, shown.position.at),
         has_tokens: has_tokens(story.timeline()),
     };
     let root = use_node_ref();
@@ -105,7 +104,9 @@ pub fn Machines(props: &MachinesProps) -> Html {
 struct MachinesContext<'a> {
     props: &'a MachinesProps,
     story: &'a Story,
+    now: Ms,
     taps: Taps<'a>,
+    on_tap: Callback<Tap>,
     /// The events so far.
     past: &'a [Event],
     /// What has just happened. `None` if only time has passed.
@@ -138,10 +139,9 @@ impl MachinesContext<'_> {
 
     /// A button that isn't allowed only says so. If it were disabled, it would drop the keyboard's focus.
     fn button(&self, name: &'static str, label: String, spoken: Option<String>, tap: Tap) -> Html {
-        let is_allowed = !self.story.is_of_other_text() && self.taps.allows(&tap);
-        let on_request = self.on_request().filter(|_| is_allowed);
-        let onclick =
-            on_request.map(|callback| callback.reform(move |_| MachinesRequest::Tap(tap.clone())));
+        let is_allowed =
+            !self.story.is_of_other_text() && self.on_request().is_some() && self.taps.allows(&tap);
+        let onclick = is_allowed.then(|| self.on_tap.reform(move |_| tap.clone()));
         html! {
             <button type="button" {name} aria-label={spoken} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ label }</button>
         }
@@ -149,9 +149,9 @@ impl MachinesContext<'_> {
 }
 
 /// The last event of this moment. That a worker notices its loss counts only if nothing else happens.
-fn latest_step(past: &[Event], position: Position) -> Option<&Event> {
-    let now = past.iter().rev().take_while(|event| event.at == position.at);
-    let mut steps = now.filter(|event| !matches!(event.kind, EventKind::InitialRow { .. }));
+fn latest_step(past: &[Event], now: Ms) -> Option<&Event> {
+    let of_now = past.iter().rev().take_while(|event| event.at == now);
+    let mut steps = of_now.filter(|event| !matches!(event.kind, EventKind::InitialRow { .. }));
     let last = steps.clone().next();
     steps.find(|event| !matches!(event.kind, EventKind::BeliefEnded { .. })).or(last)
 }
@@ -163,7 +163,7 @@ fn clock(view: &MachinesContext) -> Html {
         .then(|| view.button("expire", words.until_expiry.to_owned(), None, Tap::UntilExpiry));
     html! {
         <div class="fl-machine-clock" role="group" aria-label={words.time}>
-            <b>{ view.story.spell(view.props.position.at) }</b>
+            <b>{ view.story.spell(view.now) }</b>
             { view.button("wait", words.one_second.to_owned(), None, Tap::Wait) }
             { until_expiry }
         </div>

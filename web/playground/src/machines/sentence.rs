@@ -20,7 +20,7 @@ pub(super) fn view(view: &MachinesContext) -> Html {
     };
     let sentence = view.story.capitalised(sentence, props.lang);
     // With the time, a screen reader also tells the same sentence twice in a row.
-    let time = format!("{}: ", view.story.spell(props.position.at));
+    let time = format!("{}: ", view.story.spell(view.now));
     let live = if props.is_playing { "off" } else { "polite" };
     html! {
         <p class="fl-machine-sentence" aria-live={live} aria-atomic="true" data-impact={impact.as_text()}>

@@ -56,6 +56,15 @@ pub fn use_window_event(name: &'static str, callback: Callback<Event>) {
     });
 }
 
+/// Calls back once the browser has drawn its next frame.
+pub fn after_paint(callback: impl FnOnce() + 'static) {
+    let before_paint = Closure::once_into_js(move || Timeout::new(0, callback).forget());
+    if let Some(window) = web_sys::window() {
+        // This never fails for a function.
+        let _ = window.request_animation_frame(before_paint.unchecked_ref());
+    }
+}
+
 pub fn wants_less_motion() -> bool {
     let window = web_sys::window();
     let query = window.and_then(|it| it.match_media("(prefers-reduced-motion: reduce)").ok());

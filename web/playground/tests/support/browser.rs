@@ -33,8 +33,11 @@ pub async fn wait(ms: i32) {
 
 /// Changes the page like a browser's translator.
 pub fn translate(root: &Element) {
-    const SCRIPT: &str =
-        concat!("const translate = ", include_str!("../../../e2e/translate.js"), "translate(root);");
+    const SCRIPT: &str = concat!(
+        "const translate = ",
+        include_str!("../../../e2e/translate.js"),
+        "translate(root);"
+    );
     let translate = js_sys::Function::new_with_args("root", SCRIPT);
     translate.call1(&JsValue::NULL, root).expect("it can be translated");
 }
@@ -66,4 +69,3 @@ pub fn event(kind: &str) -> Event {
 pub fn dispatch(element: &Element, event: &Event) {
     element.dispatch_event(event).expect("it is dispatched");
 }
-

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 pub(super) fn view(parts: &LabView) -> Html {
     let LabView { model, context, .. } = *parts;
-    let story = model.calm_story();
     let obstacle = (!model.is_current()).then(|| AttrValue::from(head::outcome(model, context).0));
     let on_request = context.act.as_ref().map(|act| {
         act.reform(|request| match request {
@@ -15,8 +14,7 @@ pub(super) fn view(parts: &LabView) -> Html {
         })
     });
     html! {
-        <Machines lang={context.lang} id={context.id.clone()} story={story.clone()} typed={story.parsed.clone()}
-            earlier_story={model.earlier_story.clone()} position={model.position()} {obstacle}
+        <Machines lang={context.lang} id={context.id.clone()} shown={model.shown_story()} {obstacle}
             is_playing={model.is_playing()} {on_request} />
     }
 }

@@ -152,7 +152,8 @@ pub fn LabIsland(props: &LabProps) -> Html {
         is_more_open: false,
     });
     let view = use_view(&figure, WIDTH);
-    let height = low_window::use_picture_height(view.width, props.figure.is_some());
+    let has_machines = screen.panel == Panel::Machines;
+    let height = low_window::use_picture_height(view.width, props.figure.is_some(), has_machines);
     let layout = model.layout(View { zoom: screen.zoom, height, ..view });
     low_window::use_axis_in_view(&figure, &model, &layout);
     let editor = text::use_text(&model, context);
@@ -168,7 +169,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     let said = use_said(&outcome);
     use_still_page(&figure);
     use_scroll_position(&figure, &model.story, &layout);
-    let machines_at = (screen.panel == Panel::Machines).then(|| model.position().at);
+    let machines_at = has_machines.then(|| model.position().at);
     use_follow_taps(&figure, machines_at, &layout);
     use_play(model.is_playing(), context, screen.speed);
     use_wanted_focus(&root, context, &screen);

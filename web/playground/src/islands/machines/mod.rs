@@ -43,8 +43,7 @@ pub fn MachinesIsland(props: &FigureProps) -> Html {
             { tasks::view(props, &state, &dispatch) }
             <div class="fl-by-hand-parts">
                 <div>
-                    <Machines {lang} id={format!("fl-{}-{}", props.lesson, props.name)} story={state.story.clone()}
-                        typed={state.typed.clone()} earlier_story={state.original.clone()} position={state.position()}
+                    <Machines {lang} id={format!("fl-{}-{}", props.lesson, props.name)} shown={state.shown()}
                         setup={props.setup.clone()} obstacle={obstacle.map(AttrValue::from)}
                         on_request={(!props.still).then_some(on_request)} />
                     { foot(props, &state, &dispatch) }

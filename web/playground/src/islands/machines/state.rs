@@ -2,10 +2,10 @@
 
 use crate::{
     figures::FigureProps,
-    machines::{MachinesRequest, Version},
+    machines::{MachinesRequest, ShownStory, Version},
 };
 use fencelab::{
-    edit::taps::{Position, Taps, without_steps},
+    edit::taps::{Position, without_steps},
     time::Ms,
     timeline::{Parsed, parse_as_typed, set_policy},
 };
@@ -17,7 +17,7 @@ use yew::Reducible;
 pub(super) struct State {
     setup: Rc<Setup>,
     /// The page's text.
-    pub original: Rc<Parsed>,
+    original: Rc<Parsed>,
     /// What the reader starts from.
     first_text: Rc<str>,
     version: Version,
@@ -81,6 +81,15 @@ impl State {
         Position::at_end(&self.story.run, self.version.waited_until)
     }
 
+    pub fn shown(&self) -> ShownStory {
+        ShownStory {
+            story: self.story.clone(),
+            typed: self.typed.clone(),
+            earlier_story: Some(self.original.clone()),
+            position: self.position(),
+        }
+    }
+
     pub fn can_undo(&self) -> bool {
         !self.earlier_versions.is_empty()
     }
@@ -96,13 +105,7 @@ impl State {
     fn request(&mut self, request: MachinesRequest) -> Option<()> {
         match request {
             MachinesRequest::Tap(tap) => {
-                let taps = Taps::new(
-                    &self.typed,
-                    &self.story.run,
-                    self.position(),
-                    Some(&self.original.timeline),
-                );
-                let tapped = taps.apply(&tap)?;
+                let tapped = self.shown().taps().apply(&tap)?;
                 self.change(&tapped.text, tapped.at);
             }
             MachinesRequest::SetPolicy(store, policy) => {

@@ -76,7 +76,7 @@ pub struct Model {
     /// The time that the last tap has led to. No line says so if the reader has only waited.
     waited_until: Ms,
     /// The story from before "Start over". Workers write what they wrote there.
-    pub earlier_story: Option<Rc<Parsed>>,
+    earlier_story: Option<Rc<Parsed>>,
     /// Counts the texts that were opened, as opposed to typed or tapped.
     pub opened_count: u32,
     /// How far the story is, while it plays.

@@ -1,8 +1,9 @@
 //! What the buttons of the three machines do to the lab's text.
 
 use super::Model;
+use crate::machines::ShownStory;
 use fencelab::{
-    edit::taps::{Position, Tap, Taps, without_steps},
+    edit::taps::{Position, Tap, without_steps},
     ids::StoreId,
     store::Policy,
     time::Ms,
@@ -17,11 +18,20 @@ impl Model {
         self.stand.unwrap_or_else(|| Position::at_end(&self.calm_story().run, self.waited_until))
     }
 
+    pub(in crate::islands::lab) fn shown_story(&self) -> ShownStory {
+        let story = self.calm_story();
+        ShownStory {
+            story: story.clone(),
+            typed: story.parsed.clone(),
+            earlier_story: self.earlier_story.clone(),
+            position: self.position(),
+        }
+    }
+
     pub(super) fn tap(&mut self, tap: &Tap) {
         self.end_drag(true);
-        let earlier_story = self.earlier_story.as_ref().map(|parsed| &parsed.timeline);
-        let taps = Taps::new(&self.story.parsed, &self.story.run, self.position(), earlier_story);
-        let Some(tapped) = taps.apply(tap).filter(|_| self.takes_statements()) else { return };
+        let tapped = self.shown_story().taps().apply(tap);
+        let Some(tapped) = tapped.filter(|_| self.takes_statements()) else { return };
 
         self.history.change(self.version(), None);
         self.has_typed = true;

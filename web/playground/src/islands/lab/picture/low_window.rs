@@ -1,4 +1,4 @@
-//! Keeps the store and the axis in view on a phone whose window is low.
+//! Keeps the store and the axis in view in a window that is low.
 
 use crate::islands::lab::model::Model;
 use fencelab_diagram::layout::{Layout, rounded};
@@ -11,17 +11,26 @@ const PHONE_WIDTH_MAX: f64 = 480.0;
 const LAB_PARTS: f64 = 320.0;
 /// The same in a figure's editor, which has no bar on top.
 const FIGURE_EDITOR_PARTS: f64 = 270.0;
+/// The same in any lab that shows the machines.
+const MACHINES_PARTS: f64 = 440.0;
 
 /// The height that's left for the picture. It's measured once for each width, so that a keyboard moves no lane.
 #[hook]
-pub fn use_picture_height(width: f64, is_figure_editor: bool) -> f64 {
-    let window_height = use_memo(width, |width| {
-        if *width > PHONE_WIDTH_MAX {
-            return None;
-        }
-        web_sys::window()?.inner_height().ok()?.as_f64()
+pub fn use_picture_height(width: f64, is_figure_editor: bool, has_machines: bool) -> f64 {
+    let window_height = use_memo(width, |_| {
+        // A static page is made without a window.
+        let window = cfg!(target_arch = "wasm32").then(web_sys::window)??;
+        window.inner_height().ok()?.as_f64()
     });
-    let other_parts = if is_figure_editor { FIGURE_EDITOR_PARTS } else { LAB_PARTS };
+    let other_parts = if has_machines {
+        MACHINES_PARTS
+    } else if width > PHONE_WIDTH_MAX {
+        return f64::INFINITY;
+    } else if is_figure_editor {
+        FIGURE_EDITOR_PARTS
+    } else {
+        LAB_PARTS
+    };
     window_height.map_or(f64::INFINITY, |height| height - other_parts)
 }
 
