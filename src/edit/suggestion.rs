@@ -305,7 +305,7 @@ impl Scene<'_> {
     }
 
     /// Whether the client has read from this store, and hasn't written or crashed since.
-    pub(super) fn has_read(&self, client: ClientId, store: StoreId) -> bool {
+    fn has_read(&self, client: ClientId, store: StoreId) -> bool {
         self.latest(|kind| match *kind {
             EventKind::ReadServed { client: it, store: from, .. } if it == client => {
                 Some(from == store)

@@ -14,7 +14,7 @@ use super::{insert, suggestion::Scene};
 use crate::{
     Run,
     ids::{ClientId, LockId, RowId, StoreId},
-    sim::{Event, EventKind, Moment},
+    sim::{Event, EventKind, Moment, Place},
     time::Ms,
     timeline::{
         ast::{Action, ClientSpec, Statement, Timeline},
@@ -80,7 +80,8 @@ pub struct Taps<'a> {
 }
 
 impl<'a> Taps<'a> {
-    /// `earlier_story` is the timeline from before [`without_steps`]. Workers write what they wrote there.
+    /// `earlier_story` is the timeline from before [`without_steps`]. Workers write what they wrote there, if it has
+    /// the same locks and stores.
     #[must_use]
     pub fn new(
         parsed: &'a Parsed,
@@ -94,7 +95,8 @@ impl<'a> Taps<'a> {
             position,
             timeline: with_enough_workers(&parsed.timeline),
             moment: Moment::after(position.past(run)),
-            earlier_story,
+            earlier_story: earlier_story
+                .filter(|earlier| has_same_machines(earlier, &parsed.timeline)),
         }
     }
 
@@ -193,7 +195,7 @@ impl<'a> Taps<'a> {
             WorkerAction::Read(store, row) => scene.read(store, row),
             WorkerAction::Write(store, row) => self.write(worker, store, row),
             WorkerAction::Pause => {
-                let until = at.max(Position::last_step(self.run)).plus(STEP);
+                let until = at.max(self.last_start()).plus(STEP);
                 format!("pause {}", until.minus(at))
             }
             WorkerAction::Wake => {
@@ -208,22 +210,34 @@ impl<'a> Taps<'a> {
     fn may_wait_for(&self, is_meant: impl Fn(&EventKind) -> bool) -> bool {
         let mut past = self.position.past(self.run).iter();
         let all_have_lines = past.all(|event| event.line.is_some() || !is_meant(&event.kind));
-        all_have_lines && self.position.at >= Position::last_step(self.run)
+        all_have_lines && self.position.at >= self.last_start()
     }
 
     /// Ends the pause of the `woken` worker at this time, and makes the pauses without an end outlast it.
     fn pause_edits(&self, at: Ms, woken: Option<ClientId>) -> Vec<Edit> {
-        let last_step = Position::last_step(self.run);
         let mut edits = Vec::new();
         for worker in (0..).map(ClientId).take(self.workers().len()) {
             let Some(until) = self.moment.paused_until(worker) else { continue };
             if woken == Some(worker) {
                 edits.extend(self.pause_edit(worker, at));
-            } else if last_step < until && until <= at {
+            } else if until <= at && self.is_open_pause(worker, until) {
                 edits.extend(self.pause_edit(worker, at.plus(STEP)));
             }
         }
         edits
+    }
+
+    /// Whether nothing in the text depends on when this pause ends.
+    fn is_open_pause(&self, worker: ClientId, until: Ms) -> bool {
+        let missed_line = |event: &Event| {
+            event.at == until && event.line.is_some() && event.kind.place() == Place::Client(worker)
+        };
+        self.last_start() < until && !self.run.events.iter().any(missed_line)
+    }
+
+    /// When the text's last line starts.
+    fn last_start(&self) -> Ms {
+        self.run.starts.iter().copied().max().unwrap_or_default()
     }
 
     fn pause_edit(&self, worker: ClientId, until: Ms) -> Option<Edit> {
@@ -238,6 +252,10 @@ impl<'a> Taps<'a> {
     fn scene(&self) -> Scene<'_> {
         Scene { timeline: &self.timeline, past: self.position.past(self.run), moment: &self.moment }
     }
+}
+
+fn has_same_machines(one: &Timeline, other: &Timeline) -> bool {
+    one.cast.locks == other.cast.locks && one.cast.stores == other.cast.stores
 }
 
 fn with_enough_workers(timeline: &Timeline) -> Cow<'_, Timeline> {

@@ -77,7 +77,7 @@ fn each_offer_can_be_added_at_its_moment() {
             }
         }
     }
-    assert_eq!(kinds.len(), 31, "each kind is offered somewhere: {kinds:?}");
+    assert_eq!(kinds.len(), 29, "each kind is offered somewhere: {kinds:?}");
 }
 
 #[test]
@@ -250,24 +250,24 @@ fn a_write_has_what_its_policy_asks_for() {
 }
 
 #[test]
-fn a_lock_is_offered_those_who_do_not_hold_it_and_a_new_client() {
+fn a_lock_is_offered_a_new_client_and_its_faults() {
     let text = with_scene("0s A acquire\n1s B pause 1s\n5s L snapshot\n6s C crash 1s");
     let faults = ["L revoke", "L failover losing 5s", "L snapshot", "L reset"].map(str::to_owned);
     let after = |asks: &[&str], faults: &[String]| {
         [asks.iter().map(|it| (*it).to_owned()).collect(), faults.to_vec()].concat()
     };
-    assert_eq!(offered(&text, L, 0), after(&["B acquire", "C acquire", "D acquire"], &faults));
+    assert_eq!(offered(&text, L, 0), after(&["D acquire"], &faults));
     let faults = ["L revoke", "L failover losing 5s", "L restore", "L snapshot", "L reset"]
         .map(str::to_owned);
-    assert_eq!(offered(&text, L, 6_000), after(&["B acquire", "D acquire"], &faults));
-    let free = after(&["A acquire", "B acquire", "C acquire", "D acquire"], &faults[1..]);
+    assert_eq!(offered(&text, L, 6_000), after(&["D acquire"], &faults));
+    let free = after(&["D acquire"], &faults[1..]);
     assert_eq!(offered(&text, L, 20_000), free);
     let taken = "lock A\nstore B\n0s C acquire\n0s 甲 acquire";
-    assert_eq!(offered(taken, L, 0)[..2], ["甲 acquire", "D acquire"]);
+    assert_eq!(offered(taken, L, 0)[0], "D acquire");
     assert_eq!(offered("lock A", L, 0)[0], "B acquire");
     let full: String = ('A'..='Z').map(|name| format!("0s {name} pause 1s\n")).collect();
     let asks = offered(&["lock l\n", &full].concat(), L, 0);
-    assert_eq!(asks[..4], ["A acquire", "B acquire", "C acquire", "l failover losing 5s"]);
+    assert_eq!(asks[0], "l failover losing 5s");
 }
 
 #[test]
@@ -285,10 +285,7 @@ fn a_lock_with_a_half_is_split_and_healed() {
     assert!(offered(text, L, 0).contains(&"L split".to_owned()));
     assert!(!offered("lock L", L, 0).contains(&"L split".to_owned()));
     assert_eq!(offered(text, half, 0), ["L split"], "nobody reaches it");
-    assert_eq!(
-        offered(text, half, 1_000),
-        ["A acquire L2", "B acquire L2", "C acquire L2", "L heal"]
-    );
+    assert_eq!(offered(text, half, 1_000), ["C acquire L2", "L heal"]);
     assert_eq!(offered(text, half, 9_000), ["L split"]);
     let both = offered(text, B, 1_000);
     assert_eq!(both[..2], ["B acquire L", "B acquire L2"]);
@@ -297,11 +294,11 @@ fn a_lock_with_a_half_is_split_and_healed() {
 }
 
 #[test]
-fn a_store_is_offered_the_writes_of_those_who_were_granted_a_lock() {
+fn a_store_is_offered_its_faults() {
     let text = with_scene("0s A acquire\n1s S snapshot\n2s B acquire\n20s B acquire");
     let faults = ["S snapshot", "S collect", "S restart", "S slow 5s"];
-    assert_eq!(offered(&text, S, 0), [&["A write \"a1\""], &faults[..]].concat());
-    let after = [&["A write \"a1\"", "B write \"b1\"", "S restore"], &faults[..]].concat();
+    assert_eq!(offered(&text, S, 0), faults);
+    let after = [&["S restore"], &faults[..]].concat();
     assert_eq!(offered(&text, S, 20_000), after);
     assert_eq!(offered("store S", S, 0), ["S snapshot", "S restart", "S slow 5s"]);
 }
@@ -333,7 +330,7 @@ fn several_locks_and_stores_are_named() {
     ];
     assert_eq!(offered(text, A, 0), there);
     let behind = Place::Store(StoreId(1));
-    assert_eq!(offered(text, behind, 0)[0], "甲 write \"甲1\" to T under M");
+    assert_eq!(offered(text, behind, 0)[0], "T snapshot");
 }
 
 #[test]

@@ -139,7 +139,7 @@ fn a_tap_in_the_middle_moves_no_other_line_and_wake_cuts_a_pause_short() {
 #[test]
 fn a_cleared_story_keeps_its_workers_and_what_they_write() {
     let text = "store Stock rows x = 5 y\n\"pod 1\" read row x\n\"pod 1\" write -1 row x from read\npod2 read row x\n\
-                expect Stock row x = 4\nalways Stock row x >= 0";
+                expect Stock row x = \"4\"\nalways Stock row x >= 0";
     let story = Story::new(text).cleared();
     assert_eq!(story.taps().workers(), ["pod 1", "pod2"]);
     assert_eq!((story.parsed.timeline.expects.len(), story.parsed.timeline.goals.len()), (0, 1));
@@ -159,6 +159,22 @@ fn a_worker_writes_only_once_it_has_had_the_lock() {
     assert!(story.taps().allows(&by("B", WRITE)));
     assert!(story.taps().apply(&by("A", WRITE)).is_none());
     assert!(Story::new("store S accepts version = read").taps().allows(&by("A", READ)));
+}
+
+#[test]
+fn a_write_that_needs_a_read_waits_for_it_and_is_compared() {
+    let story = Story::new("store S = 10 accepts version = read\nA read");
+    assert!(!story.taps().allows(&by("B", WRITE)));
+    let story = story.after(&[by("B", READ), by("A", WRITE), by("B", WRITE)]);
+    assert_eq!(story.steps()[3], "3s B write \"b1\" from read");
+    assert!(story.run.events.iter().any(|event| event.kind.rejected().is_some()));
+}
+
+#[test]
+fn another_storys_values_are_not_repeated() {
+    let earlier = Some(parse("store Database\nA write \"price 90\""));
+    let story = Story { earlier, ..Story::new("store S") };
+    assert_eq!(story.taps().value(ClientId(0), StoreId(0), RowId(0)), "a1");
 }
 
 #[test]
@@ -218,6 +234,10 @@ fn any_taps_make_a_valid_story_whose_past_stays_as_it_was() {
                 let past = story.run.events.iter().filter(|event| event.at <= until);
                 past.map(|event| (event.at, event.kind.place())).collect::<Vec<_>>()
             };
+            let workers = (0..).map(ClientId).zip(taps.workers().to_vec());
+            let paused: Vec<_> = workers
+                .filter(|(worker, _)| taps.moment().paused_until(*worker).is_some())
+                .collect();
             let now = story.position.at;
             let had_steps = !story.parsed.timeline.lines.is_empty();
             let before = times(&story, now);
@@ -228,7 +248,12 @@ fn any_taps_make_a_valid_story_whose_past_stays_as_it_was() {
                 "{tap:?} changed the past:\n{text}"
             );
             assert_eq!(story.run.unmet_expectations().count(), 0, "{text}");
-            assert_eq!(Position::at_end(&story.run, story.position.at), story.position, "{text}");
+            for (worker, name) in paused.into_iter().filter(|(_, name)| tap != by(name, WAKE)) {
+                assert!(
+                    story.taps().moment().paused_until(worker).is_some(),
+                    "{name} woke:\n{text}"
+                );
+            }
         }
     }
 }

@@ -16,16 +16,18 @@ function timesOfTaps(island: Locator): Promise<number[]> {
   return island.evaluate(
     async (root, { selectors, count }) => {
       const sentence = (): string | null | undefined => root.querySelector(".fl-machine-sentence")?.textContent;
+      const nextFrame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const times: number[] = [];
       for (let tap = 0; tap < count; tap += 1) {
         const button = root.querySelector<HTMLElement>(`${selectors[tap % selectors.length]}:not([aria-disabled])`);
         if (!button) throw new Error(`tap ${tap} isn't allowed`);
         const before = sentence();
+        // Asked for first, so that it ends before the work that a tap leaves for after its frame.
+        const frame = nextFrame();
         const from = performance.now();
         button.click();
-        do {
-          await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-        } while (sentence() === before);
+        await frame;
+        while (sentence() === before) await nextFrame();
         times.push(performance.now() - from);
         // No finger is faster, and what a tap leaves for later has to be done by then.
         await new Promise((resolve) => setTimeout(resolve, 100));

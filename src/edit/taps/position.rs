@@ -20,13 +20,14 @@ impl Position {
     #[must_use]
     pub fn after_tap(run: &Run, at: Ms) -> Self {
         let seen = run.events.partition_point(|event| event.at <= at);
-        let is_own_clock = |event: &Event| {
-            event.at == at && matches!(event.kind, EventKind::BeliefEnded { told: false, .. })
+        let of_now = &run.events[run.events.partition_point(|event| event.at < at)..seen];
+        let is_look_at_clock = |event: &&Event| match event.kind {
+            EventKind::BeliefEnded { client, told: false, .. } => {
+                of_now.iter().any(|earlier| earlier.kind == EventKind::Resumed { client })
+            }
+            _ => false,
         };
-        let last = run.events[..seen].iter().rfind(|event| !is_own_clock(event));
-        let woken =
-            last.filter(|event| event.at == at && matches!(event.kind, EventKind::Resumed { .. }));
-        Self { at, seen: woken.map_or(seen, |event| event.id.index() + 1) }
+        Self { at, seen: seen - of_now.iter().rev().take_while(is_look_at_clock).count() }
     }
 
     /// Where a story goes on: after its last step, or at the later time until which the reader has waited.

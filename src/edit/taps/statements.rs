@@ -3,6 +3,7 @@
 use super::{Taps, WorkerAction};
 use crate::{
     ids::{ClientId, LockId, RowId, StoreId, Value},
+    sim::EventKind,
     store::Policy,
     timeline::{
         ast::{Action, Statement, Timeline, Write},
@@ -61,13 +62,38 @@ impl Taps<'_> {
     #[must_use]
     pub fn needs_reads(&self) -> bool {
         let mut lines = self.stories().flat_map(|timeline| &timeline.lines);
-        let mut policies = self.timeline.stores.iter().map(|store| store.policy.value);
+        let mut stores = (0..).map(StoreId).take(self.timeline.stores.len());
         lines.any(|line| matches!(line.statement, Statement::Do(_, Action::Read { .. })))
-            || policies.any(|policy| matches!(policy, Policy::Version | Policy::Content))
+            || stores.any(|store| self.compares_reads(store))
     }
 
-    /// A worker writes once it has had the lock, since its write needs a token.
+    fn compares_reads(&self, store: StoreId) -> bool {
+        matches!(
+            self.timeline.stores[store.index()].policy.value,
+            Policy::Version | Policy::Content
+        )
+    }
+
+    fn has_read(&self, worker: ClientId, store: StoreId, row: RowId) -> bool {
+        self.position.past(self.run).iter().any(|event| {
+            matches!(event.kind, EventKind::ReadServed { client, store: from, row: read, .. }
+                if (client, from, read) == (worker, store, row))
+        })
+    }
+
+    /// Whether the write is based on a read. A store that compares reads would let any other write pass.
+    fn is_from_read(&self, worker: ClientId, store: StoreId, row: RowId) -> bool {
+        let repeated = self.line_to_repeat(worker, store, row);
+        self.compares_reads(store)
+            || repeated
+                .map_or_else(|| self.has_read(worker, store, row), |line| line.write.from_read)
+    }
+
+    /// A worker writes once it has had the lock, and has read what its write is based on.
     pub(super) fn may_write(&self, worker: ClientId, store: StoreId, row: RowId) -> bool {
+        if self.is_from_read(worker, store, row) && !self.has_read(worker, store, row) {
+            return false;
+        }
         let has_had_lock = self.moment.belief(worker, self.lock_for(worker, store, row)).is_some();
         has_had_lock || self.timeline.locks.is_empty() || self.scene().has_written(worker)
     }
@@ -84,9 +110,7 @@ impl Taps<'_> {
         };
 
         let words = scene.addressed(&start, store, row, self.lock_for(worker, store, row));
-        let is_from_read =
-            repeated.is_none_or(|write| write.from_read) && scene.has_read(worker, store);
-        if is_from_read { words + FROM_READ } else { words }
+        if self.is_from_read(worker, store, row) { words + FROM_READ } else { words }
     }
 
     /// The rows that workers write to directly: those that the story has, or else each store's first.

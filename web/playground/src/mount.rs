@@ -2,7 +2,9 @@
 
 use crate::{
     ExplorerData, ExplorerIsland, FigureIsland, FigureProps, Given, LabIsland, LabProps, LevelData,
-    LevelIsland, MachinesIsland, StepRequest, surface::viewport::WIDTH, ui::props::read,
+    LevelIsland, MachinesIsland, StepRequest,
+    surface::viewport::WIDTH,
+    ui::{props::read, translatable::translatable},
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::{Mistake, element_setup, element_warnings, text_mistakes};
@@ -99,11 +101,11 @@ pub fn mount_figure(element: Element, props: &JsValue) -> Result<Island, JsError
 
 #[component]
 fn ElementIsland(props: &FigureProps) -> Html {
-    if props.setup.has_machines {
+    translatable(if props.setup.has_machines {
         html! { <MachinesIsland ..props.clone() /> }
     } else {
         html! { <FigureIsland ..props.clone() /> }
-    }
+    })
 }
 
 /// The figure of the npm package's element. It runs until it is destroyed.

@@ -112,7 +112,7 @@ async fn each_box_shows_the_state_after_a_tap() {
     block.tap(&["B acquire", "B write", "A wake"]).await;
     block.shows("[aria-label=A]", "thinks it holds the lock, but doesn't");
     block.tap(&["A write"]).await;
-    block.shows(".fl-machine-store[data-changed]", "a1before: b1remembers no token");
+    block.shows(".fl-machine-store[data-changed]", "a1before: b1ignores tokens");
     block.shows("[data-impact=harm]", "A's “a1” overwrites B's “b1”.");
 }
 
@@ -122,6 +122,7 @@ async fn switching_the_rule_replays_the_taps_and_undo_takes_each_back() {
     block.tap(&LOSE_PRICE).await;
     block.click("[value='token >= seen']").await;
     block.shows("[data-impact=blocked]", "it has seen token 42, and 41 is lower.");
+    block.shows(SENTENCE, "Your steps, replayed: ");
     block.shows(".fl-machine-store", "b1highest token: 42token 41 ✕");
 
     block.tap(&["wait", "undo"]).await;
@@ -153,6 +154,7 @@ async fn each_task_is_ticked_when_a_run_meets_it() {
         worker: worker.map(str::to_owned),
         say: say.to_owned(),
         hint: format!("hint to {say}"),
+        finding: format!("about {say}"),
     };
     let tasks = vec![
         task(TaskGoal::Lost, Some("B"), "lose"),
@@ -175,7 +177,7 @@ async fn each_task_is_ticked_when_a_run_meets_it() {
 
     block.tap(&["expire", "A write"]).await;
     block.shows(SENTENCE, "it has seen no higher one.");
-    block.shows(".fl-tasks p", "All tasks are done.");
+    block.shows(".fl-tasks p", "All done. about let in");
 }
 
 #[wasm_bindgen_test]
@@ -235,12 +237,14 @@ async fn in_the_lab_taps_and_typing_share_one_text_and_one_history() {
 #[wasm_bindgen_test]
 async fn the_labs_machines_follow_the_playhead_and_a_program_has_no_taps() {
     let lab = lab("playhead", LESSON).await;
-    lab.tap(&["later", "later"]).await;
+    lab.tap(&["earlier"]).await;
+    lab.shows(SENTENCE, "14s: A sends");
+    lab.tap(&["end", "later", "later"]).await;
     lab.shows(".fl-machine-lock", "held by Aexpires in 10s");
     lab.shows(".fl-machine-store", "price 100");
 
     lab.tap(&["end"]).await;
     lab.type_text("lock L\nstore S\nworker A, B:\n  acquire\n  write \"x\"\n  release\n").await;
     lab.shows(".fl-machine-lock", "free");
-    assert_eq!(lab.count(".fl-machines button:not([aria-disabled])"), 0);
+    assert_eq!(lab.count(".fl-machines button"), 0);
 }

@@ -21,6 +21,8 @@ pub struct Task {
     pub say: String,
     /// How to do it.
     pub hint: String,
+    /// What the reader has found out. The last task's stays on the screen.
+    pub finding: String,
 }
 
 /// What happens to a write.

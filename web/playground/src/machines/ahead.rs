@@ -19,15 +19,14 @@ pub struct ShownStory {
     /// The story's text, with its own names.
     pub typed: Rc<Parsed>,
     /// The story from before its steps were cleared. Workers write what they wrote there.
-    pub earlier_story: Option<Rc<Parsed>>,
+    pub earlier_story: Rc<Parsed>,
     pub position: Position,
 }
 
 impl ShownStory {
     /// The taps that are possible there.
     pub fn taps(&self) -> Taps<'_> {
-        let earlier_story = self.earlier_story.as_ref().map(|parsed| &parsed.timeline);
-        Taps::new(&self.typed, &self.story.run, self.position, earlier_story)
+        Taps::new(&self.typed, &self.story.run, self.position, Some(&self.earlier_story.timeline))
     }
 
     fn after(&self, tap: &Tap, setup: &Setup) -> Option<Self> {

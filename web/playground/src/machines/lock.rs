@@ -38,8 +38,10 @@ fn service(view: &MachinesContext, lock: LockId) -> Html {
     let lang = view.props.lang;
     let cast = view.story.cast();
     let mut title = words(lang).lock_service.to_owned();
-    if cast.locks.len() > 1 {
-        title = format!("{title} · {}", without_article(&cast.lock(lock).to_string()));
+    let name = without_article(&cast.lock(lock).to_string());
+    // A lone `L` or `lock` would add nothing.
+    if cast.locks.len() > 1 || (name.chars().count() > 1 && name != "lock") {
+        title = format!("{title} · {name}");
     }
 
     let grant = view.taps.moment().grant(lock);

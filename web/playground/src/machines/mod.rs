@@ -32,7 +32,7 @@ use fencelab_diagram::{
     story::{Story, lanes_of},
 };
 use fencelab_lesson::has_tokens;
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 use words::words;
 use yew::prelude::*;
 
@@ -71,6 +71,7 @@ pub fn Machines(props: &MachinesProps) -> Html {
     let (shown, on_tap) = ahead::use_ahead(&props.shown, &props.setup, on_tap);
     let story = &*shown.story;
     let past = shown.position.past(&story.run);
+    let switched_at = use_mut_ref(|| None);
     let view = MachinesContext {
         props,
         story,
@@ -79,6 +80,7 @@ pub fn Machines(props: &MachinesProps) -> Html {
         on_tap,
         past,
         step: latest_step(past, shown.position.at),
+        switched_at,
         has_tokens: has_tokens(story.timeline()),
     };
     let root = use_node_ref();
@@ -111,6 +113,8 @@ struct MachinesContext<'a> {
     past: &'a [Event],
     /// What has just happened. `None` if only time has passed.
     step: Option<&'a Event>,
+    /// The time at which the reader has switched a rule, until the next tap.
+    switched_at: Rc<RefCell<Option<Ms>>>,
     has_tokens: bool,
 }
 
@@ -139,21 +143,30 @@ impl MachinesContext<'_> {
 
     /// A button that isn't allowed only says so. If it were disabled, it would drop the keyboard's focus.
     fn button(&self, name: &'static str, label: String, spoken: Option<String>, tap: Tap) -> Html {
-        let is_allowed =
-            !self.story.is_of_other_text() && self.on_request().is_some() && self.taps.allows(&tap);
-        let onclick = is_allowed.then(|| self.on_tap.reform(move |_| tap.clone()));
+        // A program decides its own steps.
+        if self.story.is_of_other_text() {
+            return html! { <span /> };
+        }
+        let is_allowed = self.on_request().is_some() && self.taps.allows(&tap);
+        let switched_at = self.switched_at.clone();
+        let on_tap = self.on_tap.reform(move |_| {
+            switched_at.take();
+            tap.clone()
+        });
+        let onclick = is_allowed.then_some(on_tap);
         html! {
             <button type="button" {name} aria-label={spoken} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ label }</button>
         }
     }
 }
 
-/// The last event of this moment. That a worker notices its loss counts only if nothing else happens.
+/// The last event of this moment. That a worker notices its loss counts only if it has just woken, or nothing else happens.
 fn latest_step(past: &[Event], now: Ms) -> Option<&Event> {
     let of_now = past.iter().rev().take_while(|event| event.at == now);
     let mut steps = of_now.filter(|event| !matches!(event.kind, EventKind::InitialRow { .. }));
     let last = steps.clone().next();
-    steps.find(|event| !matches!(event.kind, EventKind::BeliefEnded { .. })).or(last)
+    let cause = steps.find(|event| !matches!(event.kind, EventKind::BeliefEnded { .. }));
+    cause.filter(|event| !matches!(event.kind, EventKind::Resumed { .. })).or(last)
 }
 
 fn clock(view: &MachinesContext) -> Html {

@@ -18,7 +18,11 @@ pub(super) fn view(view: &MachinesContext) -> Html {
         (None, Some(event)) => of_event(view, event),
         (None, None) => (without_event(view).to_owned(), Impact::Nothing),
     };
-    let sentence = view.story.capitalised(sentence, props.lang);
+    let mut sentence = view.story.capitalised(sentence, props.lang);
+    // Otherwise it would look as if the store had repaired its data.
+    if view.step.is_some() && *view.switched_at.borrow() == Some(view.now) {
+        sentence.insert_str(0, words(props.lang).replayed);
+    }
     // With the time, a screen reader also tells the same sentence twice in a row.
     let time = format!("{}: ", view.story.spell(view.now));
     let live = if props.is_playing { "off" } else { "polite" };

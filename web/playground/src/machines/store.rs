@@ -192,7 +192,14 @@ fn switch(view: &MachinesContext, store: StoreId, rules: &[Policy]) -> Html {
     let label = if has_both_fences { wording::policy } else { diagram_words::policy };
     let group = format!("{}-machine-{}", view.props.id, store.0);
     let choices = rules.iter().map(|&rule| {
-        let onchange = view.on_request().map(|callback| callback.reform(move |_| MachinesRequest::SetPolicy(store, rule)));
+        let switched_at = view.switched_at.clone();
+        let now = view.now;
+        let onchange = view.on_request().map(|callback| {
+            callback.reform(move |_| {
+                switched_at.replace(Some(now));
+                MachinesRequest::SetPolicy(store, rule)
+            })
+        });
         html! {
             <label>
                 <input type="radio" name={group.clone()} value={rule.as_text()} checked={policy(view.story.timeline(), store) == rule}

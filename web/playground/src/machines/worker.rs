@@ -101,14 +101,15 @@ fn last_answer(view: &MachinesContext, worker: ClientId) -> Option<String> {
     let lang = view.props.lang;
     let words = words(lang);
     let hears = |write: &Request| !write.reply_lost && !write.forwarded && !write.copy;
+    let is_held_by_other =
+        |lock| view.taps.moment().grant(lock).is_some_and(|grant| grant.holder != worker);
     let last = view.past.iter().rfind(|event| event.kind.client() == Some(worker))?;
     let answer = match &last.kind {
         EventKind::WriteAccepted { request } if hears(request) => words.write_done,
         EventKind::WriteRejected { request, .. } if hears(request) => words.write_rejected,
-        EventKind::Denied { .. } if !beliefs(view, worker).any(|(_, belief)| belief.holds) => {
-            words.denied
-        }
+        EventKind::Denied { lock, .. } if is_held_by_other(*lock) => words.denied,
         EventKind::Queued { .. } => words.queued,
+        EventKind::JobStarted { .. } => words.working,
         EventKind::ReadServed { value: Some(value), .. } => {
             return Some(words::has_read(&view.story.cast().value(*value), lang));
         }
@@ -129,6 +130,9 @@ fn belief(view: &MachinesContext, worker: ClientId) -> String {
 
     let sentence = match held[..] {
         [] if lock_count == 0 => words.running,
+        [] if beliefs(view, worker).any(|(lock, belief)| is_true(lock, belief)) => {
+            words.wrongly_doubts
+        }
         [] if beliefs(view, worker).next().is_some() => words.knows_of_loss,
         [] if view.has_tokens => words.no_lock_or_token,
         [] => words.no_lock,

@@ -58,6 +58,7 @@ struct FigureTask {
     worker: Option<String>,
     say: Words,
     hint: Words,
+    finding: Option<Words>,
 }
 
 /// An entry of `[figures.NAME.outcomes]`.
@@ -151,6 +152,7 @@ impl Figure {
             worker: task.worker.clone(),
             say: in_lang(&task.say),
             hint: in_lang(&task.hint),
+            finding: task.finding.as_ref().map(in_lang).unwrap_or_default(),
         });
         Ok(Setup {
             sentences: sentences.collect(),
@@ -169,7 +171,11 @@ impl Figure {
     pub fn words(&self) -> impl Iterator<Item = &Words> {
         let own = self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values());
         let own = own.chain(self.outcomes.values().map(|sentence| &sentence.text));
-        let own = own.chain(self.tasks.iter().flat_map(|task| [&task.say, &task.hint]));
+        let own = own.chain(
+            self.tasks
+                .iter()
+                .flat_map(|task| [&task.say, &task.hint].into_iter().chain(&task.finding)),
+        );
         own.chain(self.embed.iter().flat_map(|embed| embed.say.iter().chain(&embed.ask)))
     }
 }

@@ -65,6 +65,8 @@ pub enum Action {
     Stand(Option<Ms>),
     /// Steps to the next or previous event.
     Step(Direction),
+    /// Steps to the event before the one that the machines show. Leases may expire after that one.
+    StepBackFromMachines,
     /// Starts or stops playback.
     Play(bool),
     /// Plays on for this many milliseconds of real time, and whether with less motion.

@@ -1,7 +1,7 @@
 //! The buttons that move the playhead, and the speed of "Play".
 
 use super::{
-    LabView, Screen,
+    LabView, Panel, Screen,
     action::{Action, Direction},
 };
 use crate::ui::list::each;
@@ -29,6 +29,11 @@ pub(super) fn speeds(parts: &LabView) -> Html {
 pub(super) fn view(parts: &LabView) -> Html {
     let (words, is_playing) = (parts.context.words(), parts.model.is_playing());
     let has_events = !parts.model.story.run.events.is_empty();
+    let step_back = if parts.screen.panel == Panel::Machines {
+        Action::StepBackFromMachines
+    } else {
+        Action::Step(Direction::Back)
+    };
     let button = |name, label, action| {
         let onclick =
             parts.context.act.as_ref().map(|act| act.reform(move |_| Action::clone(&action)));
@@ -40,7 +45,7 @@ pub(super) fn view(parts: &LabView) -> Html {
     };
     html! {
         <div class="fl-player">
-            { button("earlier", words.earlier, Action::Step(Direction::Back)) }
+            { button("earlier", words.earlier, step_back) }
             { button("play", if is_playing { words.pause } else { words.play }, Action::Play(!is_playing)) }
             { button("later", words.later, Action::Step(Direction::On)) }
         </div>

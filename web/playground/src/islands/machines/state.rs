@@ -78,14 +78,18 @@ impl State {
     }
 
     pub fn position(&self) -> Position {
-        Position::at_end(&self.story.run, self.version.waited_until)
+        // A tapped request may be answered later, as in a queue. Time doesn't jump there.
+        match self.version.waited_until {
+            Ms::ZERO => Position::at_end(&self.story.run, Ms::ZERO),
+            at => Position::after_tap(&self.story.run, at),
+        }
     }
 
     pub fn shown(&self) -> ShownStory {
         ShownStory {
             story: self.story.clone(),
             typed: self.typed.clone(),
-            earlier_story: Some(self.original.clone()),
+            earlier_story: self.original.clone(),
             position: self.position(),
         }
     }

@@ -15,7 +15,7 @@ pub(super) fn view(props: &FigureProps, state: &State, dispatch: &Callback<Actio
     let words = words::words(props.lang);
     let current = state.done_tasks.iter().position(|is_done| !is_done);
     let sentence = match current.map(|place| &tasks[place]) {
-        None => words.all_done.to_owned(),
+        None => format!("{}{}", words.all_done, tasks[tasks.len() - 1].finding),
         Some(task) if state.shows_hint => task.hint.clone(),
         Some(task) if state.has_just_met_task => format!("{}{}", words.task_done, task.say),
         Some(task) => task.say.clone(),

@@ -27,7 +27,7 @@ use fencelab::{
     program::Document,
     sim::Event,
     time::Ms,
-    timeline::{Code, Edit, Parsed, is_newline},
+    timeline::{Code, Edit, Parsed, is_newline, parse_as_typed},
     verdict::Property,
 };
 use fencelab_diagram::{
@@ -75,8 +75,8 @@ pub struct Model {
     pub stand: Option<Position>,
     /// The time that the last tap has led to. No line says so if the reader has only waited.
     waited_until: Ms,
-    /// The story from before "Start over". Workers write what they wrote there.
-    earlier_story: Option<Rc<Parsed>>,
+    /// The story from before "Start over", or at first the page's. Workers write what they wrote there.
+    earlier_story: Rc<Parsed>,
     /// Counts the texts that were opened, as opposed to typed or tapped.
     pub opened_count: u32,
     /// How far the story is, while it plays.
@@ -130,7 +130,7 @@ impl Model {
             spot: None,
             stand: None,
             waited_until: Ms::ZERO,
-            earlier_story: None,
+            earlier_story: Rc::new(parse_as_typed(original)),
             opened_count: 0,
             playback: None,
             is_exploring: false,
@@ -397,7 +397,6 @@ impl Model {
             self.replaced = Some(self.text.as_str().into());
         }
         self.has_typed = false;
-        self.earlier_story = None;
         self.change(text, streak);
     }
 

@@ -125,6 +125,10 @@ impl Model {
                 self.stand(at);
             }
             Action::Step(direction) => self.step(direction),
+            Action::StepBackFromMachines => {
+                self.stand = Some(self.position());
+                self.step(Direction::Back);
+            }
             Action::Play(true) => {
                 let narration = self.story.narration();
                 let from_here = self.stand.and_then(|stand| Playback::after(stand.seen, narration));

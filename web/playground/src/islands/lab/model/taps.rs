@@ -7,7 +7,7 @@ use fencelab::{
     ids::StoreId,
     store::Policy,
     time::Ms,
-    timeline::set_policy,
+    timeline::{Timeline, set_policy},
 };
 use fencelab_diagram::controls::Slider;
 
@@ -63,8 +63,12 @@ impl Model {
         if !self.takes_statements() {
             return;
         }
-        if !self.has_no_steps() && self.earlier_story.is_none() {
-            self.earlier_story = Some(self.story.parsed.clone());
+        // A story that was only begun would forget what the other workers write.
+        let writes = |timeline: &Timeline| timeline.cast.values.len();
+        let has_other_stores = self.earlier_story.timeline.cast.stores != self.story.cast().stores;
+        if has_other_stores || writes(self.story.timeline()) >= writes(&self.earlier_story.timeline)
+        {
+            self.earlier_story = self.story.parsed.clone();
         }
         self.playback = None;
         self.stand = None;
