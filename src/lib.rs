@@ -27,7 +27,7 @@
 //! # Start with a lock and a store
 //!
 //! [`LockService`] and [`Store`] take names and your own type of value. They cover renewals, sources of
-//! tokens, retries, and backups. In the repository, `docs/library.md` walks through them, and then uses
+//! tokens, retries, and backups, and `{:?}` prints their state. In the repository, `docs/library.md` walks through them, and then uses
 //! them in a unit test of a worker.
 //!
 //! The only guarantee is that a row gets no write after one with a higher token. The highest token that a row has

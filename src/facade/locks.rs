@@ -4,12 +4,12 @@ use super::error::LockError;
 use crate::{
     ids::{ClientId, LockId},
     lease::{AcquireRequest, Denied, Grant, LockSettings},
-    named::NamedLeases,
+    named::{GrantIdentity, NamedLeases},
     time::Ms,
     token::{AtEnd, Token, TokenSource, Width},
 };
 use core::time::Duration;
-use std::fmt;
+use std::{collections::BTreeMap, fmt};
 
 /// A lock service for teaching and for tests. Each lease comes with a fencing token.
 ///
@@ -41,12 +41,14 @@ pub struct LockService {
 
 impl fmt::Debug for LockService {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let leases: Vec<Lease> =
-            self.leases.locks().filter_map(|(lock, ..)| self.holder(lock)).collect();
+        let leases: Vec<Lease> = self.locks().filter_map(|lock| self.holder(lock)).collect();
+        let next_tokens: BTreeMap<&str, Option<Token>> =
+            self.locks().map(|lock| (lock, self.next_token(lock))).collect();
         f.debug_struct("LockService")
             .field("now", &self.now)
             .field("token_source", &self.settings.tokens)
             .field("leases", &leases)
+            .field("next_tokens", &next_tokens)
             .finish_non_exhaustive()
     }
 }
@@ -124,7 +126,7 @@ impl LockService {
             return Err(LockError::InvalidLease(lease));
         }
 
-        let settings = LockSettings::new(length, TokenSource::PerKey(Token(1)));
+        let settings = LockSettings::new(length, TokenSource::default());
         Ok(Self { leases: NamedLeases::default(), settings, now: Duration::ZERO })
     }
 
@@ -244,6 +246,25 @@ impl LockService {
         Some(self.lease(lock, grant))
     }
 
+    /// The names of the locks that have been used, in order.
+    pub fn locks(&self) -> impl Iterator<Item = &str> {
+        self.leases.locks().map(|(lock, ..)| lock)
+    }
+
+    /// The token that the lock's next grant gets. `None` if the counter has run out, and for UUIDs and
+    /// clients' clocks, which have no counter.
+    #[must_use]
+    pub fn next_token(&self, lock: &str) -> Option<Token> {
+        if let Some(lock) = self.leases.lock(lock) {
+            return self.leases.machine.next_token(lock);
+        }
+
+        // Asking doesn't count as using a lock, so a copy defines it.
+        let mut leases = self.leases.clone();
+        let lock = leases.define(lock, self.settings);
+        leases.machine.next_token(lock)
+    }
+
     /// Copies the leases and counters of all locks.
     #[must_use]
     pub fn backup(&self) -> LockBackup {
@@ -291,15 +312,11 @@ impl LockService {
     }
 
     /// Checks that this very grant is still valid, and returns the ids of its holder and its lock.
-    fn check(&mut self, lease: &Lease) -> Result<(ClientId, LockId), LockError> {
+    fn check(&self, lease: &Lease) -> Result<(ClientId, LockId), LockError> {
         let lock = self.leases.lock(&lease.lock).ok_or(LockError::NotHolder)?;
-        let answer = self.leases.machine.check_grant(self.now_ms(), lock, Some(lease.grant));
-        let grant = answer.map_err(|denied| self.error(denied))?;
-        // A lease from another service may have the same grant number.
-        if grant.token != Some(lease.token) {
-            return Err(LockError::NotHolder);
-        }
-        Ok((self.leases.client(&lease.holder), lock))
+        let identity = GrantIdentity { holder: &lease.holder, token: lease.token, number: lease.grant };
+        let grant = self.leases.valid_grant(self.now_ms(), lock, identity);
+        Ok((grant.ok_or(LockError::NotHolder)?.holder, lock))
     }
 
     fn lease(&self, lock: &str, grant: Grant) -> Lease {

@@ -146,6 +146,16 @@ impl<V: Clone> Store<V> {
         self.named.row(row).watermark
     }
 
+    /// The names of the rows that have a value or a watermark, in order.
+    pub fn rows(&self) -> impl Iterator<Item = &str> {
+        self.named.rows()
+    }
+
+    /// The idempotency keys that have a [recorded](Self::recorded) value, in order.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        self.named.keys().map(|(key, _)| key)
+    }
+
     /// Checks the token and writes, in one atomic step.
     ///
     /// # Errors

@@ -163,7 +163,10 @@ impl Lock {
 /// - The time has reached [`Ms::MAX`], which is 24 hours. Every lease ends by then, unless its length
 ///   is [`Ms::FOREVER`].
 ///
-/// [`LockService`](crate::LockService) rules both out, and has names in place of ids.
+/// The machine has no clock, so it can't notice a time that goes backward. It knows a holder by its id, so
+/// call [`check_grant`](Self::check_grant) before a renewal or a release that may be late.
+///
+/// [`LockService`](crate::LockService) rules all of these out, and has names in place of ids.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaseManager {
     locks: LiteMap<LockId, Lock>,
@@ -181,7 +184,7 @@ impl LeaseManager {
         client_clock: Ms,
         drawn: Option<Token>,
     ) -> Result<Grant, Denied> {
-        let unset = || Lock::new(LockSettings::new(Ms::ZERO, TokenSource::PerKey(Token(1))));
+        let unset = || Lock::new(LockSettings::new(Ms::ZERO, TokenSource::default()));
         let state = self.locks.entry(lock).or_insert_with(unset);
         let (number, expires_at) = (self.grants + 1, state.lease_end(now));
         let is_on_nodes = !state.nodes.is_empty();
@@ -300,7 +303,9 @@ mod tests {
     fn in_a_log_the_end_of_a_grant_takes_a_number_and_a_renewal_does_not() {
         let mut manager = with(|settings| settings.tokens = TokenSource::Log(Token(41)));
         let mut token = |now, client| {
+            let announced = manager.next_token(L);
             let grant = grant(&mut manager, now, client).expect("free");
+            assert_eq!(grant.token, announced);
             manager.renew(Ms(now + 1), client, L).expect("it's held");
             if client == B {
                 manager.release(Ms(now + 2), client, L).expect("it's held");
@@ -309,6 +314,17 @@ mod tests {
         };
         let tokens = [token(0, A), token(20_000, B), token(20_002, A)];
         assert_eq!(tokens, [41, 43, 45].map(|token| Some(Token(token))), "nobody called `expire`");
+    }
+
+    #[test]
+    fn defining_a_lock_again_keeps_its_lease_and_its_counter() {
+        let mut manager = manager();
+        grant(&mut manager, 0, A).expect("free");
+        manager.define(L, LockSettings::new(Ms(5_000), TokenSource::PerKey(Token(41))));
+        assert_eq!(grant(&mut manager, 9_999, B), Err(Denied::Held { by: A }));
+        let next = grant(&mut manager, 10_000, B).expect("free again");
+        assert_eq!((next.token, next.expires_at), (Some(Token(42)), Ms(15_000)));
+        assert_eq!(manager.locks().collect::<Vec<_>>(), [L]);
     }
 
     #[test]

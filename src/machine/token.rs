@@ -81,6 +81,13 @@ pub enum TokenSource {
     ClientTime,
 }
 
+/// A counter for each lock, from 1.
+impl Default for TokenSource {
+    fn default() -> Self {
+        Self::PerKey(Token(1))
+    }
+}
+
 /// What happens when a counter runs out of bits.
 ///
 /// ```
@@ -150,8 +157,18 @@ impl Counter {
 
     /// A lock without settings counts from 1.
     fn unset() -> Self {
-        Self::new(TokenSource::PerKey(Token(1)))
+        Self::new(TokenSource::default())
     }
+
+    /// The token for the count `n`; `None` if the counter's bits can't hold it.
+    fn token(self, n: u64) -> Option<Token> {
+        self.width.map_or(Some(n), |width| width.fit(n)).map(Token)
+    }
+}
+
+/// The higher of two counters' next numbers. A counter that has run out stays that way.
+fn further(one: Option<u64>, other: Option<u64>) -> Option<u64> {
+    Some(one?.max(other?))
 }
 
 fn first(source: TokenSource) -> Option<u64> {
@@ -201,14 +218,42 @@ pub struct TokenGenerator {
 }
 
 impl TokenGenerator {
-    /// Sets the source of this lock's tokens. Of several `Global` sources, the highest start wins,
-    /// so that adding a lock never moves the shared counter back.
+    /// Sets the source of this lock's tokens. A counter never moves back: a lock that has one goes on
+    /// from there, or from the source's first token if that is higher. Likewise, of several `Global`
+    /// sources the highest start wins. To start over, call [`Self::reset`].
     pub fn set_source(&mut self, lock: LockId, source: TokenSource) {
-        self.counters.insert(lock, Counter::new(source));
-        if let TokenSource::Global(first) = source {
-            // A counter that has run out stays that way.
-            let next = self.global.unwrap_or(Some(first.0));
-            self.global = Some(next.map(|next| next.max(first.0)));
+        let mut counter = Counter::new(source);
+        if self.counters.contains_key(&lock) {
+            counter.next = further(counter.next, self.image(lock).0);
+        }
+        if let TokenSource::Global(_) = source {
+            self.global = Some(further(counter.next, self.global.unwrap_or(counter.next)));
+        }
+        self.counters.insert(lock, counter);
+    }
+
+    /// The locks that have a source, or have been given a token.
+    pub fn locks(&self) -> impl Iterator<Item = LockId> + '_ {
+        self.counters.keys().copied()
+    }
+
+    /// The token that [`Self::mint`] would give next. `None` if the counter has run out, and for
+    /// UUIDs and clients' clocks, which have no counter.
+    #[must_use]
+    pub fn next_token(&self, lock: LockId) -> Option<Token> {
+        self.token_after(lock, 0)
+    }
+
+    /// The next token, once this many other entries have gone into the lock's log, if it has one.
+    pub(super) fn token_after(&self, lock: LockId, log_entries: u64) -> Option<Token> {
+        let counter = self.counters.get(&lock).copied().unwrap_or_else(Counter::unset);
+        let next = self.image(lock).0?;
+        match counter.source {
+            TokenSource::Uuid | TokenSource::ClientTime => None,
+            TokenSource::Log(_) => counter.token(next.checked_add(log_entries)?),
+            TokenSource::PerKey(_) | TokenSource::Global(_) | TokenSource::Sequence { .. } => {
+                counter.token(next)
+            }
         }
     }
 
@@ -239,14 +284,13 @@ impl TokenGenerator {
     /// Returns `None` when the counter has run out of bits: wrapping around would let every old
     /// holder back in, so the grant has to fail instead.
     pub fn mint(&mut self, lock: LockId, client_clock: Ms) -> Option<Token> {
-        let Counter { source, width, .. } = *self.counter(lock);
-        let fit = |n| width.map_or(Some(n), |width: Width| width.fit(n)).map(Token);
-        match source {
+        let counter = *self.counter(lock);
+        match counter.source {
             TokenSource::Uuid => {
                 self.uuids_minted += 1;
                 return Some(Token(unordered(self.uuids_minted)));
             }
-            TokenSource::ClientTime => return fit(u64::from(client_clock.0)),
+            TokenSource::ClientTime => return counter.token(u64::from(client_clock.0)),
             TokenSource::Sequence { ahead, .. } => {
                 let counter = self.counter(lock);
                 counter.logged = counter.logged.checked_sub(1).unwrap_or(ahead);
@@ -255,7 +299,7 @@ impl TokenGenerator {
         }
         let next = self.next(lock);
         let n = (*next)?;
-        let token = fit(n)?;
+        let token = counter.token(n)?;
         *next = n.checked_add(1);
         Some(token)
     }
@@ -364,6 +408,26 @@ mod tests {
     }
 
     #[test]
+    fn a_counter_goes_on_whatever_source_is_set_next() {
+        let sequence = |first| TokenSource::Sequence { first, ahead: 32 };
+        let sources = [TokenSource::PerKey, TokenSource::Global, TokenSource::Log, sequence];
+        for before in sources {
+            for after in sources {
+                let mut generator = TokenGenerator::default();
+                generator.set_source(L, before(Token(41)));
+                assert_eq!(generator.mint(L, Ms(0)), Some(Token(41)));
+                generator.set_source(L, TokenSource::Uuid);
+                assert_eq!(generator.next_token(L), None);
+                generator.set_source(L, after(Token(41)));
+                assert_eq!(generator.next_token(L), Some(Token(42)));
+                assert_eq!(generator.mint(L, Ms(0)), Some(Token(42)));
+                generator.set_source(L, after(Token(100)));
+                assert_eq!(generator.mint(L, Ms(0)), Some(Token(100)));
+            }
+        }
+    }
+
+    #[test]
     fn uuids_differ_and_have_no_order() {
         let tokens = minted(TokenSource::Uuid, &[0; 10_000]);
         let mut sorted = tokens.clone();
@@ -420,7 +484,11 @@ mod tests {
             let mut generator = TokenGenerator::default();
             generator.set_source(L, TokenSource::PerKey(Token(254)));
             generator.set_width(L, Some(Width { bits: 8, at_end }));
-            let tokens = [(); 4].map(|()| generator.mint(L, Ms(0)));
+            let tokens = [(); 4].map(|()| {
+                let announced = generator.next_token(L);
+                assert_eq!(generator.mint(L, Ms(0)), announced);
+                announced
+            });
             tokens.map(|token| token.map(|token| token.0))
         };
         assert_eq!(around_the_end(AtEnd::Refuse), [Some(254), Some(255), None, None]);

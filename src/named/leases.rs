@@ -3,9 +3,21 @@
 use super::names::Names;
 use crate::{
     ids::{ClientId, LockId},
-    lease::{LeaseManager, LockSettings},
+    lease::{Grant, LeaseManager, LockSettings},
     time::Ms,
+    token::Token,
 };
+
+/// Tells one grant from every other grant of its lock.
+#[derive(Clone, Copy, Debug)]
+pub struct GrantIdentity<'a> {
+    /// The client that got the lock.
+    pub holder: &'a str,
+    /// The grant's token.
+    pub token: Token,
+    /// The grant's [number](Grant::number), which differs even if tokens repeat.
+    pub number: u32,
+}
 
 /// A lease manager whose locks and clients have names. A clone serves as a backup.
 #[derive(Clone, Debug, Default)]
@@ -34,7 +46,8 @@ impl NamedLeases {
         self.lock(name).unwrap_or_else(|| self.define(name, settings))
     }
 
-    pub(crate) fn locks(&self) -> impl Iterator<Item = (&str, LockId, LockSettings)> {
+    /// The name, id and settings of each lock, in the order of the names.
+    pub fn locks(&self) -> impl Iterator<Item = (&str, LockId, LockSettings)> {
         self.locks.iter().filter_map(|(name, id)| {
             let settings = self.machine.settings(LockId(id))?;
             Some((name, LockId(id), *settings))
@@ -51,6 +64,15 @@ impl NamedLeases {
     #[must_use]
     pub fn client_name(&self, client: ClientId) -> &str {
         self.clients.name(client.0)
+    }
+
+    /// The grant with this identity, if it's still valid.
+    #[must_use]
+    pub fn valid_grant(&self, now: Ms, lock: LockId, identity: GrantIdentity<'_>) -> Option<Grant> {
+        let grant = self.machine.check_grant(now, lock, Some(identity.number)).ok()?;
+        // A lease from another service may have the same number.
+        let is_same = grant.token == Some(identity.token) && self.client_name(grant.holder) == identity.holder;
+        is_same.then_some(grant)
     }
 
     /// Sets every lease and counter back to the backup's. A defined lock keeps its settings.

@@ -7,6 +7,6 @@ mod leases;
 mod names;
 mod store;
 
-pub use leases::NamedLeases;
+pub use leases::{GrantIdentity, NamedLeases};
 pub use names::Names;
 pub use store::{NamedAccepted, NamedRequest, NamedStore};

@@ -1,6 +1,6 @@
 //! Gives each name that a machine knows an id, and forgets the names that it no longer needs.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// So few names are never worth a search for unused ones.
 const FEW: usize = 8;
@@ -36,7 +36,9 @@ impl Names {
         id
     }
 
-    pub(super) fn find(&self, name: &str) -> Option<u32> {
+    /// The id of this name, if it has one.
+    #[must_use]
+    pub fn find(&self, name: &str) -> Option<u32> {
         self.ids.get(name).copied()
     }
 
@@ -44,7 +46,8 @@ impl Names {
         &self.names[id as usize]
     }
 
-    pub(super) fn iter(&self) -> impl Iterator<Item = (&str, u32)> {
+    /// All names with their ids, in the order of the names.
+    pub fn iter(&self) -> impl Iterator<Item = (&str, u32)> {
         self.ids.iter().map(|(name, id)| (name.as_str(), *id))
     }
 
@@ -56,8 +59,11 @@ impl Names {
             return;
         }
 
-        let in_use: BTreeSet<u32> = in_use().collect();
-        for (_, id) in self.ids.extract_if(.., |_, id| !in_use.contains(id)) {
+        let mut is_used = vec![false; self.names.len()];
+        for id in in_use() {
+            is_used[id as usize] = true;
+        }
+        for (_, id) in self.ids.extract_if(.., |_, id| !is_used[*id as usize]) {
             self.names[id as usize] = String::new();
             self.free.push(id);
         }

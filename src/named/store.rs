@@ -100,6 +100,19 @@ impl<V: Clone> NamedStore<V> {
         self.rows.find(row).map(|id| self.machine.row(RowId(id))).unwrap_or_default()
     }
 
+    /// The names of the rows that have a value or a watermark, in order.
+    pub fn rows(&self) -> impl Iterator<Item = &str> {
+        self.rows.iter().filter_map(|(name, id)| {
+            let row = self.machine.row(RowId(id));
+            (row.value.is_some() || row.watermark.is_some()).then_some(name)
+        })
+    }
+
+    /// The recorded idempotency keys in order, each with the value of its first write.
+    pub fn keys(&self) -> impl Iterator<Item = (&str, &V)> {
+        self.recorded.iter().map(|(key, (_, value))| (key.as_str(), value))
+    }
+
     /// The value of the first write with this key.
     #[must_use]
     pub fn recorded(&self, key: &str) -> Option<&V> {
@@ -140,12 +153,17 @@ impl<V: Clone> NamedStore<V> {
                 self.recorded.insert(key.to_owned(), (request.row.to_owned(), value.clone()));
             }
         }
-        self.values.insert(request.row.to_owned(), value);
+        match self.values.get_mut(request.row) {
+            Some(stored) => *stored = value,
+            None => {
+                self.values.insert(request.row.to_owned(), value);
+            }
+        }
         Ok(NamedAccepted::Applied)
     }
 
     /// Sets a row's value without any check, and leaves its watermark as it is.
-    pub(crate) fn insert(&mut self, row: &str, value: V) {
+    pub fn insert(&mut self, row: &str, value: V) {
         // In the machine, a write without a token would erase the watermark.
         if self.row(row).watermark.is_none() {
             let numbered = self.numbered(NamedRequest { row, ..NamedRequest::default() });

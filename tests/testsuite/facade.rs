@@ -203,6 +203,26 @@ fn a_policy_without_keys_records_nothing() -> TestResult {
 }
 
 #[test]
+fn locks_counters_rows_and_keys_can_be_read() -> TestResult {
+    let mut locks = service();
+    assert_eq!(locks.next_token("M"), Some(Token(41)));
+    assert_eq!(locks.locks().count(), 0, "asking defines no lock");
+    locks.acquire("M", "A")?;
+    locks.skip_tokens("L", 9);
+    let counters: Vec<_> = locks.locks().map(|lock| (lock, locks.next_token(lock))).collect();
+    assert_eq!(counters, [("L", Some(Token(50))), ("M", Some(Token(42)))]);
+    assert!(format!("{locks:?}").contains(r#""M": Some(Token(42))"#));
+
+    let mut store = Store::new(Policy::Keyed).with_row("started", 1);
+    store.raise("raised", Token(41))?;
+    store.write_with_key("written", 2, Token(41), "key")?;
+    assert_eq!(store.write("rejected", 3, Token(41)), Err(Reason::NoKey));
+    assert_eq!(store.rows().collect::<Vec<_>>(), ["raised", "started", "written"]);
+    assert_eq!(store.keys().collect::<Vec<_>>(), ["key"]);
+    Ok(())
+}
+
+#[test]
 fn a_failed_test_can_print_both_by_their_names() -> TestResult {
     let mut locks = service();
     let mut store = Store::new(Policy::Greater);

@@ -11,7 +11,7 @@ use crate::{
 };
 
 impl LeaseManager {
-    /// Adds a lock or changes its settings. Its token counter starts over.
+    /// Adds a lock or changes its settings. Its lease and its token counter go on.
     pub fn define(&mut self, lock: LockId, settings: LockSettings) {
         let state = self.locks.entry(lock).or_insert_with(|| Lock::new(settings));
         state.settings = settings;
@@ -140,6 +140,20 @@ impl LeaseManager {
     #[must_use]
     pub fn settings(&self, lock: LockId) -> Option<&LockSettings> {
         self.locks.get(&lock).map(|state| &state.settings)
+    }
+
+    /// The locks that are defined.
+    pub fn locks(&self) -> impl Iterator<Item = LockId> + '_ {
+        self.locks.keys().copied()
+    }
+
+    /// The token that the lock's counter has for the next grant. `None` if the counter has run out,
+    /// and for UUIDs, clients' clocks and locks on several nodes, which have no counter.
+    #[must_use]
+    pub fn next_token(&self, lock: LockId) -> Option<Token> {
+        let state = self.locks.get(&lock).filter(|state| state.nodes.is_empty())?;
+        // The current grant has to end first, and in a log that takes an index.
+        self.tokens.token_after(lock, u64::from(state.grant.is_some()))
     }
 
     /// The clients that it remembers: the last holder of each lock, and those in the queues.
