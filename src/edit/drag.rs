@@ -20,6 +20,7 @@ words! {
     #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
     #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
     #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
     pub enum HandleKind;
 
     /// When a paused client resumes, or when a crashed client or node restarts.
@@ -49,6 +50,7 @@ words! {
 /// A drag handle: a number in the text and its position in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Handle {
     /// What it moves.
     pub kind: HandleKind,

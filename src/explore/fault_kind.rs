@@ -8,6 +8,7 @@ words! {
     #[cfg_attr(feature = "serde", derive(serde::Serialize))]
     #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
     #[non_exhaustive]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
     pub enum FaultKind;
 
     /// A client crashes, and doesn't come back.

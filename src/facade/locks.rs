@@ -314,7 +314,8 @@ impl LockService {
     /// Checks that this very grant is still valid, and returns the ids of its holder and its lock.
     fn check(&self, lease: &Lease) -> Result<(ClientId, LockId), LockError> {
         let lock = self.leases.lock(&lease.lock).ok_or(LockError::NotHolder)?;
-        let identity = GrantIdentity { holder: &lease.holder, token: lease.token, number: lease.grant };
+        let identity =
+            GrantIdentity { holder: &lease.holder, token: lease.token, number: lease.grant };
         let grant = self.leases.valid_grant(self.now_ms(), lock, identity);
         Ok((grant.ok_or(LockError::NotHolder)?.holder, lock))
     }

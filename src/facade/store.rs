@@ -153,7 +153,7 @@ impl<V: Clone> Store<V> {
 
     /// The idempotency keys that have a [recorded](Self::recorded) value, in order.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
-        self.named.keys().map(|(key, _)| key)
+        self.named.keys()
     }
 
     /// Checks the token and writes, in one atomic step.
@@ -201,7 +201,7 @@ impl<V: Clone> Store<V> {
     ) -> Result<Written<V>, Reason> {
         let request = NamedRequest { key: Some(key), ..request(row, token) };
         match self.named.write(request, value.clone())? {
-            NamedAccepted::Applied => Ok(Written::Applied(value)),
+            NamedAccepted::Applied(_) => Ok(Written::Applied(value)),
             NamedAccepted::Replayed { value, .. } => Ok(Written::Replayed(value)),
         }
     }

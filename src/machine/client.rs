@@ -18,6 +18,7 @@ use litemap::LiteMap;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "camelCase"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Belief {
     /// The token of its latest grant. The client keeps sending it, whatever it believes. `None`
     /// until the token is minted.

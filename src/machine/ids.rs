@@ -10,6 +10,7 @@ macro_rules! id {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
         #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+        #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(type = "string"))]
         pub struct $name(pub u32);
 
         impl $name {
@@ -55,11 +56,16 @@ id!(
 /// The value of a row.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(untagged))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Value {
     /// A text. JSON has its index in [`Cast::values`].
     Text(ValueId),
     /// A number. JSON has it as a string, to tell it from an index.
-    Number(#[cfg_attr(feature = "serde", serde(serialize_with = "as_string"))] i64),
+    Number(
+        #[cfg_attr(feature = "serde", serde(serialize_with = "as_string"))]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
+        i64,
+    ),
 }
 
 #[cfg(feature = "serde")]
@@ -96,6 +102,7 @@ impl Default for Value {
 /// The names behind the ids, each list in order of first appearance.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Cast {
     /// Names of the clients.
     pub clients: Vec<String>,

@@ -83,6 +83,7 @@ impl StoreSettings {
 /// What a client last read from a row. It can be sent with a write as a precondition.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Read {
     /// The version of the row; 0 if the row doesn't exist.
     pub version: u32,
@@ -117,6 +118,7 @@ pub struct WriteRequest {
 /// A row: its value, and the watermark that guards it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Row {
     /// The value, once there is one.
     pub value: Option<Value>,

@@ -9,6 +9,7 @@ use std::{error::Error, fmt, str::FromStr};
 /// [`Ms::MAX`] instead of wrapping, so that no text can make time run backward.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Ms(pub u32);
 
 impl Ms {

@@ -21,6 +21,7 @@ use std::{fmt, num::ParseIntError, ops::RangeInclusive, str::FromStr};
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Token(pub u64);
 
 impl From<u64> for Token {

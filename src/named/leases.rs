@@ -71,7 +71,8 @@ impl NamedLeases {
     pub fn valid_grant(&self, now: Ms, lock: LockId, identity: GrantIdentity<'_>) -> Option<Grant> {
         let grant = self.machine.check_grant(now, lock, Some(identity.number)).ok()?;
         // A lease from another service may have the same number.
-        let is_same = grant.token == Some(identity.token) && self.client_name(grant.holder) == identity.holder;
+        let is_same = grant.token == Some(identity.token)
+            && self.client_name(grant.holder) == identity.holder;
         is_same.then_some(grant)
     }
 

@@ -30,8 +30,8 @@ pub struct NamedRequest<'a> {
 /// The result of an accepted write.
 #[derive(Clone, Debug)]
 pub enum NamedAccepted<V> {
-    /// The value was written.
-    Applied,
+    /// The value was written. This is what the machine knows of its row now.
+    Applied(Row),
     /// Nothing was written, because the key has been used before.
     Replayed {
         /// The row that the key's first write went to.
@@ -41,16 +41,40 @@ pub enum NamedAccepted<V> {
     },
 }
 
+/// At most one entry for each id of a [`Names`].
+#[derive(Clone)]
+struct ById<T>(Vec<Option<T>>);
+
+impl<T> ById<T> {
+    fn get(&self, id: u32) -> Option<&T> {
+        self.0.get(id as usize)?.as_ref()
+    }
+
+    fn set(&mut self, id: u32, entry: T) {
+        let index = id as usize;
+        if index >= self.0.len() {
+            self.0.resize_with(index + 1, || None);
+        }
+        self.0[index] = Some(entry);
+    }
+
+    /// Each entry with its name, in the order of the names.
+    fn named<'a>(&'a self, names: &'a Names) -> impl Iterator<Item = (&'a str, &'a T)> {
+        names.iter().filter_map(|(name, id)| Some((name, self.get(id)?)))
+    }
+}
+
 /// A fenced store whose rows and keys have names. A clone serves as a backup.
 #[derive(Clone)]
 pub struct NamedStore<V> {
     machine: FencedStore,
     rows: Names,
     keys: Names,
-    values: BTreeMap<String, V>,
+    /// The value of each row.
+    values: ById<V>,
     /// The row and the value of each key's first write. The machine records no values, which keeps the
     /// explorer's states small.
-    recorded: BTreeMap<String, (String, V)>,
+    recorded: ById<(String, V)>,
 }
 
 impl<V: fmt::Debug> fmt::Debug for NamedStore<V> {
@@ -62,9 +86,9 @@ impl<V: fmt::Debug> fmt::Debug for NamedStore<V> {
             .collect();
         f.debug_struct("Store")
             .field("policy", &self.machine.policy())
-            .field("values", &self.values)
+            .field("values", &self.values.named(&self.rows).collect::<BTreeMap<_, _>>())
             .field("watermarks", &watermarks)
-            .field("recorded", &self.recorded)
+            .field("recorded", &self.recorded.named(&self.keys).collect::<BTreeMap<_, _>>())
             .finish()
     }
 }
@@ -77,8 +101,8 @@ impl<V: Clone> NamedStore<V> {
             machine: FencedStore::new(StoreSettings::new(policy)),
             rows: Names::default(),
             keys: Names::default(),
-            values: BTreeMap::new(),
-            recorded: BTreeMap::new(),
+            values: ById(Vec::new()),
+            recorded: ById(Vec::new()),
         }
     }
 
@@ -91,7 +115,7 @@ impl<V: Clone> NamedStore<V> {
     /// The value of a row.
     #[must_use]
     pub fn value(&self, row: &str) -> Option<&V> {
-        self.values.get(row)
+        self.values.get(self.rows.find(row)?)
     }
 
     /// What the machine knows of a row. For the row's value, use [`Self::value`].
@@ -108,15 +132,15 @@ impl<V: Clone> NamedStore<V> {
         })
     }
 
-    /// The recorded idempotency keys in order, each with the value of its first write.
-    pub fn keys(&self) -> impl Iterator<Item = (&str, &V)> {
-        self.recorded.iter().map(|(key, (_, value))| (key.as_str(), value))
+    /// The recorded idempotency keys in order.
+    pub fn keys(&self) -> impl Iterator<Item = &str> {
+        self.recorded.named(&self.keys).map(|(key, _)| key)
     }
 
     /// The value of the first write with this key.
     #[must_use]
     pub fn recorded(&self, key: &str) -> Option<&V> {
-        self.recorded.get(key).map(|(_, value)| value)
+        self.recorded.get(self.keys.find(key)?).map(|(_, value)| value)
     }
 
     /// Translates what a client has read, for the next write to this row.
@@ -144,32 +168,28 @@ impl<V: Clone> NamedStore<V> {
         let numbered = self.numbered(request);
         let accepted = self.machine.write(&numbered)?;
 
-        if let Some(key) = request.key {
+        if let Some(key) = numbered.key {
             if accepted.replayed {
-                let (row, value) = self.recorded[key].clone();
+                let (row, value) =
+                    self.recorded.get(key.0).expect("the first write recorded it").clone();
                 return Ok(NamedAccepted::Replayed { row, value });
             }
             if self.machine.has_recorded(&numbered) {
-                self.recorded.insert(key.to_owned(), (request.row.to_owned(), value.clone()));
+                self.recorded.set(key.0, (request.row.to_owned(), value.clone()));
             }
         }
-        match self.values.get_mut(request.row) {
-            Some(stored) => *stored = value,
-            None => {
-                self.values.insert(request.row.to_owned(), value);
-            }
-        }
-        Ok(NamedAccepted::Applied)
+        self.values.set(numbered.row.0, value);
+        Ok(NamedAccepted::Applied(accepted.row))
     }
 
     /// Sets a row's value without any check, and leaves its watermark as it is.
     pub fn insert(&mut self, row: &str, value: V) {
+        let numbered = self.numbered(NamedRequest { row, ..NamedRequest::default() });
         // In the machine, a write without a token would erase the watermark.
-        if self.row(row).watermark.is_none() {
-            let numbered = self.numbered(NamedRequest { row, ..NamedRequest::default() });
+        if self.machine.row(numbered.row).watermark.is_none() {
             self.machine.apply(&numbered);
         }
-        self.values.insert(row.to_owned(), value);
+        self.values.set(numbered.row.0, value);
     }
 
     /// Calls [`FencedStore::raise`].
@@ -186,8 +206,11 @@ impl<V: Clone> NamedStore<V> {
         let image = backup.machine.image().with_row_ids(own_id);
         self.machine.restore(image, keeps_watermarks);
 
+        self.values = ById(Vec::new());
+        for (row, value) in backup.values.named(&backup.rows) {
+            self.values.set(self.rows.id(row), value.clone());
+        }
         self.keys = backup.keys.clone();
-        self.values = backup.values.clone();
         self.recorded = backup.recorded.clone();
     }
 
@@ -204,7 +227,7 @@ impl<V: Clone> NamedStore<V> {
     }
 
     fn row_id(&mut self, name: &str) -> RowId {
-        self.rows.forget(|| self.machine.rows().map(|row| row.0));
+        self.rows.forget(|| self.machine.row_ids().map(|row| row.0));
         RowId(self.rows.id(name))
     }
 

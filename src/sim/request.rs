@@ -10,6 +10,7 @@ use crate::{
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "camelCase"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "WriteRequest"))]
 pub struct Request {
     /// Number of the write, from 1. Retries, copies and forwarded writes keep it.
     pub write: u32,

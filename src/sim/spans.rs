@@ -17,6 +17,7 @@ use litemap::LiteMap;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "camelCase"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LeaseSpan {
     /// The holder.
     pub client: ClientId,
@@ -40,6 +41,7 @@ pub struct LeaseSpan {
 /// The time during which a client is paused or crashed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PauseSpan {
     /// The client.
     pub client: ClientId,
@@ -56,6 +58,7 @@ pub struct PauseSpan {
 /// A job.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct JobSpan {
     /// The client.
     pub client: ClientId,
@@ -76,6 +79,7 @@ pub struct JobSpan {
 /// A request in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MessageSpan {
     /// The request.
     pub request: Request,

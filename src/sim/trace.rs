@@ -14,6 +14,7 @@ use crate::{
 /// Index of an event in the trace, from 0. Causes always have lower numbers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct EventId(pub u32);
 
 impl EventId {
@@ -27,6 +28,7 @@ impl EventId {
 /// One event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Event {
     /// Its index in the trace.
     pub id: EventId,
@@ -63,6 +65,7 @@ impl Event {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "kind", content = "id"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Place {
     /// At the lock service.
     Lock(LockId),
@@ -83,6 +86,7 @@ pub enum Place {
     missing_docs,
     reason = "the fields are the ids and values that the variant's sentence names"
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum EventKind {
     /// The lock service granted the lock, with a token.
     Granted { client: ClientId, lock: LockId, grant: Grant },
@@ -413,6 +417,7 @@ impl EventKind {
     feature = "serde",
     serde(rename_all = "kebab-case", rename_all_fields = "camelCase", tag = "kind")
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Change {
     /// The client was paused, crashed, or runs again.
     Pause {

@@ -28,6 +28,7 @@ pub enum Expected {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "kind", content = "value"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Actual {
     /// It didn't happen.
     Nothing,
@@ -72,6 +73,7 @@ pub enum Actual {
 /// One expectation and its result.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Checked {
     /// The line of the text, from 0.
     pub line: u32,

@@ -49,6 +49,7 @@ use std::rc::Rc;
 /// One violation of a property.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Violation {
     /// When it happened.
     pub at: Ms,

@@ -14,6 +14,7 @@ use crate::{
     feature = "serde",
     serde(rename_all = "kebab-case", rename_all_fields = "camelCase", tag = "kind")
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Outcome {
     /// An `always` or `finally` line wasn't met. If several weren't, it's the first.
     GoalMissed {
@@ -252,6 +253,7 @@ words! {
     #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
     #[cfg_attr(feature = "serde", derive(serde::Serialize))]
     #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
     pub enum Impact;
 
     /// Something has to be repaired.

@@ -41,7 +41,7 @@ function runInPage(page: Page, text: string, calls: number): Promise<Run> {
         read: timed(() => parse(text)),
         // It runs and judges the text, and has few numbers to tell of.
         judge: timed(() => handles(text)),
-        tell: timed(() => run(text)),
+        tell: timed(() => run(text).events),
       };
     },
     { text, calls },

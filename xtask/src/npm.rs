@@ -4,7 +4,7 @@ use crate::{
     element, notices,
     run::{Failure, Outcome, Tools, about, npm_program, output, program, root, run, target},
     stamp::sorted,
-    wasm::{self, Profile},
+    wasm::{self, MACHINES, Profile, WHOLE},
 };
 use std::path::{Path, PathBuf};
 
@@ -12,6 +12,8 @@ use std::path::{Path, PathBuf};
 const INFLATE: &str = "inflate.js";
 /// The npm package that it imports.
 pub const DEPENDENCY: &str = "fflate";
+
+const LIBRARY: &str = "web/npm/library/library.ts";
 
 const MARKDOWN_IT: &str = "web/npm/plugins/markdown-it.ts";
 
@@ -50,10 +52,10 @@ pub fn package_for_tests(profile: Profile) -> Outcome {
 fn package_with(more: Vec<(&str, PathBuf)>, profile: Profile) -> Outcome<PathBuf> {
     let (package, drawing) = (package_folder(profile), folder("fencelab-that-draws", profile));
     let variants = [vec![("package", package.clone()), ("draw", drawing.clone())], more].concat();
-    wasm::build_for_package(&variants, profile)?;
+    wasm::build_for_package(&[&[(MACHINES, package.clone())], &variants[..]].concat(), profile)?;
     for (_, folder) in &variants {
         complete(folder)?;
-        inline(folder)?;
+        inline(folder, &package)?;
     }
     bundle(&package, &drawing)?;
     add_elements(&package, profile)?;
@@ -70,6 +72,7 @@ fn complete(package: &Path) -> Outcome {
             about(file, std::fs::copy(file, package.join(name)))?;
         }
     }
+    esbuild(Path::new(LIBRARY), &package.join("library.js"), &["--format=esm"])?;
     let notices = root().join(notices::PACKAGE);
     about(&notices, std::fs::copy(&notices, package.join(NOTICES)))?;
     write(&package.join("index.d.ts"), &types(package)?)
@@ -96,10 +99,18 @@ fn types(package: &Path) -> Outcome<String> {
     Ok(format!("/// <reference lib=\"esnext.disposable\" />\n{api}"))
 }
 
-/// Adds the module as text, and what unpacks it, for the entries that bring it along.
-fn inline(package: &Path) -> Outcome {
-    let files = ["fencelab_bg.wasm", "module.js"].map(|name| package.join(name));
-    run(program("node").arg("xtask/inline.mjs").args(files))?;
+/// Adds both modules as text, and what unpacks them, for the entries that bring them along. All variants share the
+/// machines' module, which is in the folder `with_machines`.
+fn inline(package: &Path, with_machines: &Path) -> Outcome {
+    for (name, folder) in [(WHOLE, package), (MACHINES, with_machines)] {
+        let module = folder.join(format!("{name}_bg.wasm"));
+        let text = package.join(format!("{name}-module.js"));
+        run(program("node").arg("xtask/inline.mjs").args([module, text]))?;
+    }
+    if package != with_machines {
+        let script = format!("{MACHINES}.js");
+        about(package, std::fs::copy(with_machines.join(&script), package.join(&script)))?;
+    }
     let inflate = root().join("web/npm/package").join(INFLATE);
     esbuild(&inflate, &package.join(INFLATE), &["--format=esm"])?;
     let licence = root().join(Tools::Site.folder()).join("node_modules/fflate/LICENSE");

@@ -135,12 +135,19 @@ pub fn finish(name: &str, profile: Profile) -> Outcome {
     stamp.set()
 }
 
+/// The feature of the bindings that has only the three machines, and the name of that module.
+pub const MACHINES: &str = "machines";
+
+/// The name of the bindings' module with any other feature.
+pub const WHOLE: &str = "fencelab";
+
 /// Builds the npm package's module with each of these features, into the folder beside it.
 pub fn build_for_package(variants: &[(&str, PathBuf)], profile: Profile) -> Outcome {
     thread::scope(|scope| {
         let mut optimising = Vec::new();
         for (feature, folder) in variants {
-            let module = Module { folder: folder.clone(), name: "fencelab" };
+            let name = if *feature == MACHINES { MACHINES } else { WHOLE };
+            let module = Module { folder: folder.clone(), name };
             let Some(stamp) = link_bindings(feature, &module, profile)? else { continue };
             optimising.push(scope.spawn(move || {
                 if profile == Profile::Release {
@@ -165,7 +172,7 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     }
     let mut command = wasm_cargo("rustc", profile);
     command.args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"]);
-    command.args(["--features", feature]);
+    command.args(["--no-default-features", "--features", feature]);
     if profile == Profile::Dev && feature == "draw" {
         // With its functions' names, this module is over the 8 MiB that Chromium compiles synchronously.
         command.args(["--", "-Cstrip=symbols"]);

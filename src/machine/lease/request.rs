@@ -32,6 +32,7 @@ impl AcquireRequest {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "camelCase"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Grant {
     /// The client that holds the lock.
     pub holder: ClientId,
@@ -51,6 +52,7 @@ pub struct Grant {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "kind"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Denied {
     /// A lease on this lock is still valid.
     Held {

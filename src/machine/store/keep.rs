@@ -79,11 +79,16 @@ impl FencedStore {
 
     /// The rows that have a value or a watermark of their own.
     pub fn rows(&self) -> impl Iterator<Item = RowId> + '_ {
-        let marked = self.marks.keys().filter_map(|(_, row)| *row);
-        let mut rows: Vec<RowId> = self.rows.keys().copied().chain(marked).collect();
+        let mut rows: Vec<RowId> = self.row_ids().collect();
         rows.sort_unstable();
         rows.dedup();
         rows.into_iter()
+    }
+
+    /// The same rows as [`Self::rows`], unsorted and with repeats.
+    pub(crate) fn row_ids(&self) -> impl Iterator<Item = RowId> + '_ {
+        let marked = self.marks.keys().filter_map(|(_, row)| *row);
+        self.rows.keys().copied().chain(marked)
     }
 
     /// The idempotency keys that the store has recorded.

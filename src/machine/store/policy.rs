@@ -15,6 +15,7 @@ words! {
     #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
     #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
     #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
     pub enum Policy;
 
     /// `any`: nothing. Tokens are ignored.

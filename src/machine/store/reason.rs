@@ -18,6 +18,7 @@ use std::{error::Error, fmt};
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "kind"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Reason {
     /// The store has seen a newer token on this row.
     Stale {
@@ -58,6 +59,7 @@ pub enum Reason {
     BelowMin {
         /// What it would hold. JSON has it as a string, like other numbers in a store.
         #[cfg_attr(feature = "serde", serde(serialize_with = "crate::ids::as_string"))]
+        #[cfg_attr(feature = "typescript", ts(type = "string"))]
         result: i64,
     },
 }

@@ -51,6 +51,7 @@ pub enum Peer {
     feature = "serde",
     serde(rename_all = "kebab-case", rename_all_fields = "camelCase", tag = "kind")
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum LockFault {
     /// `failover losing 2s renewing`: a replica takes over that lags this far behind.
     Failover {
@@ -111,6 +112,7 @@ pub enum LockFault {
     feature = "serde",
     serde(rename_all = "kebab-case", rename_all_fields = "camelCase", tag = "kind")
 )]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum StoreFault {
     /// `snapshot`: a snapshot is taken.
     Snapshot,

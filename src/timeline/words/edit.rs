@@ -5,6 +5,7 @@ use super::span::Span;
 /// Replaces a span of the text.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Edit {
     /// The span to replace. An empty span inserts.
     pub span: Span,

@@ -1,19 +1,17 @@
-// What the package consists of, whichever way its WebAssembly module is loaded.
-import * as raw from "./fencelab.js";
-import { guarded, guardedClass } from "./guard.js";
+// The functions of the large module, whichever way that module is loaded.
+import { Guard, lazyRun } from "./library.js";
+import * as glue from "./fencelab.js";
 
-export { toJSON } from "./json.js";
+export const guard = new Guard(glue);
 
-export const edit = guarded(raw.edit);
-export const explore = guarded(raw.explore);
-export const flips = guarded(raw.flips);
-export const format = guarded(raw.format);
-export const handles = guarded(raw.handles);
-export const parse = guarded(raw.parse);
-export const run = guarded(raw.run);
-export const setPolicy = guarded(raw.setPolicy);
-export const setTime = guarded(raw.setTime);
-
-export const FencedStore = guardedClass("FencedStore", raw.FencedStore);
-export const LeaseManager = guardedClass("LeaseManager", raw.LeaseManager);
-export const TokenGenerator = guardedClass("TokenGenerator", raw.TokenGenerator);
+export const functions = {
+  edit: guard.wrap(glue.edit),
+  explore: guard.wrap(glue.explore),
+  flips: guard.wrap(glue.flips),
+  format: guard.wrap(glue.format),
+  handles: guard.wrap(glue.handles),
+  parse: guard.wrap(glue.parse),
+  run: lazyRun(guard.wrap(glue.runWithoutLongLists), guard.wrap(glue.run)),
+  setPolicy: guard.wrap(glue.setPolicy),
+  setTime: guard.wrap(glue.setTime),
+};

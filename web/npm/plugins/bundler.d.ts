@@ -1,8 +1,6 @@
 // Declares the files of the package's module that draws. `xtask/src/npm.rs` tells the bundler where they are.
 
-declare module "fencelab-draw/index.js";
-
-declare module "fencelab-draw/guard.js" {
+declare module "fencelab-draw/inline-functions.js" {
   export function guarded<Work>(work: Work): Work;
 }
 

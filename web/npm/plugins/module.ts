@@ -1,8 +1,7 @@
 // Calls the WebAssembly modules: the quiz's reads a page, and the one that draws says what a figure shows.
 
-import "fencelab-draw/index.js";
 import { poster } from "fencelab-draw/fencelab.js";
-import { guarded } from "fencelab-draw/guard.js";
+import { guarded } from "fencelab-draw/inline-functions.js";
 import ascii from "fencelab-quiz/module.txt";
 import { initSync, read_block, read_quiz, stray_fences } from "fencelab-quiz/quiz.js";
 import type { Element } from "hast";

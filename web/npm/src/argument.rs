@@ -1,17 +1,14 @@
 //! Checks arguments from JavaScript. Nothing is coerced: a wrong argument is an error that names it
 //! and says what would be right.
 
-use crate::error::{Outcome, bad_argument};
-use fencelab::{store::Policy, time::Ms, token::Token};
+use crate::{
+    error::{Outcome, bad_argument},
+    plain::policy_name,
+};
+use fencelab::{pick, say, store::Policy, time::Ms, wording::Lang};
 use js_sys::{Array, BigInt, Function, JsString, Number, Reflect};
 use std::ops::RangeInclusive;
 use wasm_bindgen::{JsCast, prelude::*};
-
-/// Maximum length of a client, lock or row name, in UTF-16 code units.
-const NAME_UNITS_MAX: u32 = 1_024;
-
-/// Maximum length of a written value, in UTF-16 code units.
-const VALUE_UNITS_MAX: u32 = 1 << 20;
 
 /// An object whose properties are arguments.
 pub struct Properties<'a> {
@@ -23,10 +20,7 @@ impl<'a> Properties<'a> {
     /// The properties of any object.
     pub fn of(object: &'a JsValue, name: &'static str) -> Outcome<Self> {
         if !object.is_object() || is_array(object) {
-            return Err(bad_argument(
-                name,
-                &format!("{name} must be an object, not {}", say(object)),
-            ));
+            return Err(expected(name, ["对象", "an object"], object));
         }
         Ok(Self { object, name })
     }
@@ -37,11 +31,14 @@ impl<'a> Properties<'a> {
         let properties = Self::of(object, name)?;
         let keys = Reflect::own_keys(object).map_err(|cause| unreadable(name, &cause))?;
         for key in keys {
-            let key = word(&key).unwrap_or_else(|| say(&key));
+            let key = word(&key).unwrap_or_else(|| describe(&key, Lang::En));
             if !known.contains(&key.as_str()) {
-                let message =
-                    format!("{name} has no property `{key}`; it has {}", known.join(", "));
-                return Err(bad_argument(&properties.path(&key), &message));
+                let known = known.join(", ");
+                return Err(bad_argument(&properties.path(&key), &|lang| {
+                    say!(lang,
+                        zh: "{name}没有属性`{key}`，可用的属性有：{known}",
+                        en: "{name} has no property `{key}`; it has {known}")
+                }));
             }
         }
         Ok(properties)
@@ -57,26 +54,6 @@ impl<'a> Properties<'a> {
         format!("{}.{key}", self.name)
     }
 
-    /// A property that is a name.
-    pub fn name(&self, key: &str) -> Outcome<String> {
-        name(&self.get(key)?, &self.path(key))
-    }
-
-    /// A property that is a time.
-    pub fn time(&self, key: &str) -> Outcome<Ms> {
-        time(&self.get(key)?, &self.path(key))
-    }
-
-    /// A property that is a token.
-    pub fn token(&self, key: &str) -> Outcome<Token> {
-        token(&self.get(key)?, &self.path(key))
-    }
-
-    /// A property that is a value to write.
-    pub fn value(&self, key: &str) -> Outcome<String> {
-        value(&self.get(key)?, &self.path(key))
-    }
-
     /// Reads a property only if it is there.
     pub fn if_there<T>(
         &self,
@@ -90,7 +67,10 @@ impl<'a> Properties<'a> {
 
 /// The error for a getter or a proxy that throws.
 fn unreadable(argument: &str, cause: &JsValue) -> js_sys::Error {
-    let error = bad_argument(argument, &format!("{argument} cannot be read"));
+    let error = bad_argument(
+        argument,
+        &|lang| say!(lang, zh: "无法读取{argument}", en: "{argument} cannot be read"),
+    );
     error.set_cause(cause);
     error
 }
@@ -99,55 +79,8 @@ fn unreadable(argument: &str, cause: &JsValue) -> js_sys::Error {
 pub fn string(value: &JsValue, argument: &str) -> Outcome<JsString> {
     match value.is_string() {
         true => Ok(value.clone().unchecked_into()),
-        false => Err(expected(argument, "a string", value)),
+        false => Err(expected(argument, ["字符串", "a string"], value)),
     }
-}
-
-/// The name of a client, a lock or a row.
-pub fn name(value: &JsValue, argument: &str) -> Outcome<String> {
-    short(value, argument, NAME_UNITS_MAX)
-}
-
-/// A value to write.
-pub fn value(value: &JsValue, argument: &str) -> Outcome<String> {
-    short(value, argument, VALUE_UNITS_MAX)
-}
-
-/// A string that is stored. It has to be short and well-formed, because two strings with different
-/// lone surrogates would become equal in UTF-8.
-fn short(value: &JsValue, argument: &str, units_max: u32) -> Outcome<String> {
-    let string = string(value, argument)?;
-    if string.length() > units_max {
-        let message = format!("{argument} must have at most {units_max} UTF-16 code units");
-        return Err(bad_argument(argument, &message));
-    }
-    let text = String::from(&string);
-    if text.contains('\u{FFFD}') && JsValue::from_str(&text) != *value {
-        let message = format!("{argument} must be well-formed: it contains a lone surrogate");
-        return Err(bad_argument(argument, &message));
-    }
-    Ok(text)
-}
-
-/// A fencing token.
-pub fn token(value: &JsValue, argument: &str) -> Outcome<Token> {
-    if let Some(number) = value.dyn_ref::<Number>() {
-        let actual = match whole(value, u32::MAX) {
-            Some(whole) => format!("write {whole}n, not {whole}"),
-            None => format!("write it like 41n, not {}", digits(number)),
-        };
-        let message = format!(
-            "{argument} must be a bigint: {actual} (a number cannot tell 2^53 from 2^53 + 1)"
-        );
-        return Err(bad_argument(argument, &message));
-    }
-    if !value.is_bigint() {
-        return Err(expected(argument, "a bigint, such as 41n", value));
-    }
-    u64::try_from(value.clone()).map(Token).map_err(|_| {
-        let message = format!("{argument} must have 64 bits: from 0n to {}n", u64::MAX);
-        bad_argument(argument, &message)
-    })
 }
 
 /// A virtual time, or a length of time, in milliseconds.
@@ -156,39 +89,43 @@ pub fn time(value: &JsValue, argument: &str) -> Outcome<Ms> {
         Some(ms) => Ok(Ms(ms)),
         None => {
             let max = Ms::MAX.0;
-            let what = format!("a whole number of milliseconds from 0 to {max} (one day)");
-            Err(expected(argument, &what, value))
+            let zh = format!("0到{max}（一天）之间的整数毫秒");
+            let en = format!("a whole number of milliseconds from 0 to {max} (one day)");
+            Err(expected(argument, [&zh, &en], value))
         }
     }
 }
 
 /// An index into a list or a text.
 pub fn index(value: &JsValue, argument: &str) -> Outcome<u32> {
-    whole(value, u32::MAX).ok_or_else(|| expected(argument, "a whole number from 0", value))
+    whole(value, u32::MAX)
+        .ok_or_else(|| expected(argument, ["非负整数", "a whole number from 0"], value))
 }
 
 /// A whole number in a range.
 pub fn within(value: &JsValue, argument: &str, range: &RangeInclusive<u32>) -> Outcome<u32> {
     whole(value, u32::MAX).filter(|number| range.contains(number)).ok_or_else(|| {
-        let what = format!("a whole number from {} to {}", range.start(), range.end());
-        expected(argument, &what, value)
+        let (min, max) = (range.start(), range.end());
+        let zh = format!("{min}到{max}之间的整数");
+        let en = format!("a whole number from {min} to {max}");
+        expected(argument, [&zh, &en], value)
     })
 }
 
 /// A switch.
 pub fn yes_or_no(value: &JsValue, argument: &str) -> Outcome<bool> {
-    value.as_bool().ok_or_else(|| expected(argument, "true or false", value))
+    value.as_bool().ok_or_else(|| expected(argument, ["true或false", "true or false"], value))
 }
 
 /// Something to call.
 pub fn function(value: &JsValue, argument: &str) -> Outcome<Function> {
     let function = value.is_function().then(|| value.clone().unchecked_into());
-    function.ok_or_else(|| expected(argument, "a function", value))
+    function.ok_or_else(|| expected(argument, ["函数", "a function"], value))
 }
 
 /// A store's policy.
 pub fn policy(value: &JsValue, argument: &str) -> Outcome<Policy> {
-    let named = Policy::ALL.map(|policy| (policy_name(policy).unwrap_or_default(), policy));
+    let named = Policy::ALL.map(|policy| (policy_name(policy), policy));
     one_of(value, argument, &named)
 }
 
@@ -202,7 +139,8 @@ pub fn one_of<T: Copy>(
     let known = named.iter().find(|(name, _)| given.as_deref() == Some(name.as_ref()));
     known.map(|(_, meaning)| *meaning).ok_or_else(|| {
         let names: Vec<&str> = named.iter().map(|(name, _)| name.as_ref()).collect();
-        expected(argument, &format!("one of {}", names.join(", ")), value)
+        let names = names.join(", ");
+        expected(argument, [&format!("{names}之一"), &format!("one of {names}")], value)
     })
 }
 
@@ -213,20 +151,17 @@ pub fn some_of<T: Copy>(value: &JsValue, argument: &str, named: &[(&str, T)]) ->
         |key: JsValue| Reflect::get(value, &key).map_err(|cause| unreadable(argument, &cause));
     let length = if is_array(value) { whole(&read("length".into())?, most) } else { None };
     let Some(length @ 1..) = length else {
-        return Err(expected(argument, &format!("an array of 1 to {most} words"), value));
+        let zh = format!("含1到{most}个词的数组");
+        let en = format!("an array of 1 to {most} words");
+        return Err(expected(argument, [&zh, &en], value));
     };
     (0..length)
         .map(|index| one_of(&read(index.into())?, &format!("{argument}[{index}]"), named))
         .collect()
 }
 
-/// A policy's name, as the core serialises it.
-pub fn policy_name(policy: Policy) -> Option<String> {
-    serde_wasm_bindgen::to_value(&policy).ok()?.as_string()
-}
-
 /// A short string. A longer one can't match any known word, so it isn't copied.
-pub fn word(value: &JsValue) -> Option<String> {
+fn word(value: &JsValue) -> Option<String> {
     let string: &JsString = value.is_string().then(|| value.unchecked_ref())?;
     (string.length() <= WORD_UNITS_MAX).then(|| string.into())
 }
@@ -240,25 +175,30 @@ fn whole(value: &JsValue, max: u32) -> Option<u32> {
     fits.then_some(number as u32)
 }
 
-fn expected(argument: &str, what: &str, value: &JsValue) -> js_sys::Error {
-    bad_argument(argument, &format!("{argument} must be {what}, not {}", say(value)))
+/// The error for a value that isn't what the Chinese and the English words describe.
+fn expected(argument: &str, [zh, en]: [&str; 2], value: &JsValue) -> js_sys::Error {
+    bad_argument(argument, &|lang| {
+        let actual = describe(value, lang);
+        say!(lang, zh: "{argument}必须是{zh}，不能是{actual}", en: "{argument} must be {en}, not {actual}")
+    })
 }
 
 /// Maximum number of characters of a value that an error message repeats.
 const SAID_CHARS_MAX: usize = 40;
 
 /// Describes a value without calling any of its own code.
-fn say(value: &JsValue) -> String {
+fn describe(value: &JsValue, lang: Lang) -> String {
     if let Some(number) = value.dyn_ref::<Number>() {
         return digits(number);
     }
     if let Some(big) = value.dyn_ref::<BigInt>() {
-        return u64::try_from(big.clone()).map_or("another bigint".to_owned(), |n| format!("{n}n"));
+        let other = pick!(lang, zh: "超出范围的bigint", en: "another bigint");
+        return u64::try_from(big.clone()).map_or(other.to_owned(), |n| format!("{n}n"));
     }
     if value.is_string() {
         let text = String::from(value.unchecked_ref::<JsString>().slice(0, 41));
         return match text.chars().count() > SAID_CHARS_MAX {
-            true => "a long string".to_owned(),
+            true => say!(lang, zh: "长字符串", en: "a long string"),
             false => format!("{text:?}"),
         };
     }
@@ -267,9 +207,9 @@ fn say(value: &JsValue) -> String {
         (_, Some(is)) => is.to_string(),
         ("undefined", _) => kind,
         ("object", _) if value.is_null() => "null".to_owned(),
-        ("object", _) if is_array(value) => "an array".to_owned(),
-        ("object", _) => "an object".to_owned(),
-        _ => format!("a {kind}"),
+        ("object", _) if is_array(value) => say!(lang, zh: "数组", en: "an array"),
+        ("object", _) => say!(lang, zh: "对象", en: "an object"),
+        _ => say!(lang, zh: "{kind}", en: "a {kind}"),
     }
 }
 

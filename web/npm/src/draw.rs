@@ -2,7 +2,7 @@
 
 use crate::{
     argument::{self, Properties},
-    error::{Outcome, bad_argument, panicked},
+    error::{Outcome, panicked},
     source::readable,
 };
 use fencelab::{
@@ -43,14 +43,7 @@ impl Options {
 }
 
 fn width(value: &JsValue, argument: &str) -> Outcome<u32> {
-    let width = argument::index(value, argument)?;
-    match (320..=4_000).contains(&width) {
-        true => Ok(width),
-        false => {
-            let message = format!("{argument} must be from 320 to 4000 pixels, not {width}");
-            Err(bad_argument(argument, &message))
-        }
-    }
+    argument::within(value, argument, &(320..=4_000))
 }
 
 /// Draws a timeline. Its types are in `package/draw.d.ts`, because only one entry has it.

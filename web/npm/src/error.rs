@@ -1,15 +1,22 @@
 //! JavaScript errors: `Error` objects with a `code`.
 
-use js_sys::{Error, Reflect};
+use fencelab::wording::Lang;
+use js_sys::{Error, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
 /// The result of an exported function: a value, or an `Error` to throw.
 pub type Outcome<T = JsValue> = Result<T, Error>;
 
-/// An argument is wrong. `argument` names it as the caller wrote it.
-pub fn bad_argument(argument: &str, message: &str) -> Error {
-    let error = coded("bad-argument", message);
+/// An argument is wrong. `argument` names it as the caller wrote it, and `sentence` says what would be right.
+pub fn bad_argument(argument: &str, sentence: &dyn Fn(Lang) -> String) -> Error {
+    let error = coded("bad-argument", &sentence(Lang::En));
     set(&error, "argument", &argument.into());
+
+    let words = Object::new();
+    for lang in Lang::ALL {
+        set(&words, lang.as_tag(), &sentence(lang).into());
+    }
+    set(&error, "sentence", &words);
     error
 }
 
@@ -44,7 +51,7 @@ fn coded(code: &str, message: &str) -> Error {
     error
 }
 
-fn set(error: &Error, property: &str, value: &JsValue) {
+fn set(object: &Object, property: &str, value: &JsValue) {
     // Setting a property of a new, ordinary object can't fail.
-    let _ = Reflect::set(error, &property.into(), value);
+    let _ = Reflect::set(object, &property.into(), value);
 }

@@ -1,6 +1,6 @@
 //! `explore`: tries every order of a program or a timeline, as `fencelab explore` does.
 
-mod view;
+pub(crate) mod view;
 
 use crate::{
     argument::{self, Properties},
@@ -10,6 +10,7 @@ use crate::{
 use fencelab::{
     explore::{self, Explorer, FaultKind, Options},
     ids::StoreId,
+    say,
 };
 use js_sys::Function;
 use std::ops::ControlFlow;
@@ -75,10 +76,7 @@ fn fault_kinds(value: &JsValue, name: &str) -> Outcome<Vec<FaultKind>> {
 }
 
 fn up_to(max: u32) -> impl FnOnce(&JsValue, &str) -> Outcome<u32> {
-    move |value, name| match argument::index(value, name)? {
-        number if number <= max => Ok(number),
-        number => Err(bad_argument(name, &format!("{name} must be at most {max}, not {number}"))),
-    }
+    move |value, name| argument::within(value, name, &(0..=max))
 }
 
 /// Tries every order of a program or a timeline: each client's lines keep their order, and their times are ignored. Says
@@ -106,7 +104,12 @@ pub fn explore(
         }
     };
     let tried = explorer.report(&source.document.parsed, &mut progress);
-    let tried = tried.ok_or_else(|| bad_argument("text", "text is a program with errors"))?;
+    let tried = tried.ok_or_else(|| {
+        bad_argument(
+            "text",
+            &|lang| say!(lang, zh: "text是一个有错误的程序", en: "text is a program with errors"),
+        )
+    })?;
     let store = StoreId(0);
     let table =
         policies.then(|| explorer.policy_reports(&source.document.parsed, store, &mut progress));

@@ -6,7 +6,7 @@ use crate::{
     source::{Source, readable},
     view::FlipView,
 };
-use fencelab::{edit::drag, edit::flip};
+use fencelab::{edit::drag, edit::flip, say};
 use wasm_bindgen::prelude::*;
 
 /// The drag handles of a timeline: the numbers that a reader can drag in its picture, in the order
@@ -30,8 +30,11 @@ pub fn flips(
     let handles = all_handles(&source);
     let Some(handle) = usize::try_from(place).ok().and_then(|place| handles.get(place)) else {
         let count = handles.len();
-        let message = format!("handle must be a place in handles(text), which has {count}");
-        return Err(bad_argument("handle", &message));
+        return Err(bad_argument("handle", &|lang| {
+            say!(lang,
+                zh: "handle必须是handles(text)的下标，这个数组有{count}项",
+                en: "handle must be a place in handles(text), which has {count}")
+        }));
     };
     let timeline = &source.document.parsed.timeline;
     // `setTime` moves no other line.

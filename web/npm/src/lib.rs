@@ -3,57 +3,43 @@
 //!
 //! The bindings have no rules of their own. They read JavaScript values (`argument.rs`), call the
 //! core, and return plain objects (`shape.rs`) in which ids are names, offsets count UTF-16 code
-//! units, and tokens are `bigint`s. The types are declared in `types/`; a test compares them
-//! with real results. `README.md` explains how the npm package is built.
+//! units, and tokens are `bigint`s. The three classes have a way of their own (`machines/`).
+//! `README.md` explains how the npm package is built.
 
-// The site's module leaves most exports out, and so uses only some of what they share.
+// The site's module and the classes' module leave most exports out, and so use only some of what they share.
 #![cfg_attr(not(feature = "package"), allow(dead_code))]
 
-mod answer;
 mod argument;
 #[cfg(feature = "draw")]
 mod draw;
 mod error;
+#[cfg(feature = "timelines")]
 mod explore;
 #[cfg(feature = "package")]
 mod handles;
-#[cfg(feature = "package")]
-mod leases;
-#[cfg(feature = "package")]
+#[cfg(feature = "machines")]
+mod machines;
+#[cfg(feature = "machines")]
 mod panic;
+mod plain;
 #[cfg(feature = "draw")]
 mod poster;
+#[cfg(feature = "timelines")]
 mod run;
 mod shape;
 mod source;
 #[cfg(feature = "package")]
-mod store;
-#[cfg(feature = "package")]
 mod text;
-#[cfg(feature = "package")]
-mod tokens;
 mod types;
 mod utf16;
 mod view;
 
 #[cfg(feature = "draw")]
-pub use draw::draw;
-pub use explore::explore;
-#[cfg(feature = "draw")]
-pub use poster::poster;
-pub use run::run;
+pub use {draw::draw, poster::poster};
+#[cfg(feature = "timelines")]
+pub use {explore::explore, run::run};
 #[cfg(feature = "package")]
 pub use {
     handles::{flips, handles},
-    leases::LeaseManager,
-    store::FencedStore,
     text::{edit, format, parse, set_policy, set_time},
-    tokens::TokenGenerator,
 };
-
-/// Runs when the module is loaded, and again after a panic.
-#[cfg(feature = "package")]
-#[wasm_bindgen::prelude::wasm_bindgen(start, skip_typescript)]
-fn start() {
-    panic::tell_the_caller();
-}

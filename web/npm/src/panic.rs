@@ -1,14 +1,16 @@
 //! Handles panics: the caller gets an `Error`, and the next call works.
 //!
 //! A panic leaves borrows and half-done changes behind, so the instance can't be used any more.
-//! `package/guard.js` catches the error and asks for a new instance.
+//! `library/guard.ts` catches the error and asks for a new instance.
 
 use crate::error;
 use std::panic::PanicHookInfo;
 use wasm_bindgen::{handler::schedule_reinit, prelude::*, throw_val};
 
-/// Sets the panic hook.
-pub fn tell_the_caller() {
+/// Sets the panic hook when the module is loaded, and again after a panic.
+#[cfg_attr(feature = "package", wasm_bindgen(start, skip_typescript))]
+#[cfg_attr(not(feature = "package"), wasm_bindgen(start))]
+pub fn start() {
     std::panic::set_hook(Box::new(hook));
 }
 
@@ -19,7 +21,8 @@ fn hook(info: &PanicHookInfo<'_>) {
 }
 
 /// Makes the next call use a new instance of the module.
-#[wasm_bindgen(skip_typescript)]
+#[cfg_attr(feature = "package", wasm_bindgen(skip_typescript))]
+#[cfg_attr(not(feature = "package"), wasm_bindgen)]
 pub fn recover() {
     // Not in the hook: wasm-bindgen compares an object's instance with the current one before it
     // replaces that one. So for one call, an object from before the panic would pass as a new one.

@@ -6,6 +6,7 @@
 
 use crate::{
     error::{Outcome, not_serialised},
+    plain::PLAIN,
     utf16::Offsets,
 };
 use fencelab::ids::{Cast, ClientId, KeyId, LockId, RowId, StoreId, TaskId, ValueId};
@@ -13,13 +14,8 @@ use serde::ser::{
     Serialize, SerializeMap, SerializeSeq, SerializeStruct, SerializeStructVariant, SerializeTuple,
     SerializeTupleStruct, SerializeTupleVariant, Serializer,
 };
-
-/// Objects instead of `Map`s, and `bigint` for 64-bit numbers: in the core, only tokens have 64
-/// bits.
-const PLAIN: serde_wasm_bindgen::Serializer = serde_wasm_bindgen::Serializer::new()
-    .serialize_maps_as_objects(true)
-    .serialize_large_number_types_as_bigints(true)
-    .serialize_missing_as_null(false);
+use std::{cell::RefCell, collections::HashMap};
+use wasm_bindgen::JsValue;
 
 /// The names and offsets needed to convert the data of one timeline.
 #[derive(Clone, Copy)]
@@ -33,7 +29,8 @@ pub struct Naming<'a> {
 impl Naming<'_> {
     /// Converts a value for JavaScript.
     pub fn shape(self, value: &impl Serialize) -> Outcome {
-        let shaped = Shaped { value, naming: self, meaning: Meaning::Itself };
+        let context = Context { naming: self, strings: RefCell::default() };
+        let shaped = Shaped { value, context: &context, meaning: Meaning::Itself };
         shaped.serialize(&PLAIN).map_err(|error| not_serialised(&error))
     }
 
@@ -83,37 +80,57 @@ impl Meaning {
     }
 }
 
+/// What all parts of one conversion share.
+struct Context<'a> {
+    naming: Naming<'a>,
+    /// JavaScript's copy of each string so far. Names, kinds and many sentences repeat, and finding one here is
+    /// several times quicker than decoding it again.
+    strings: RefCell<HashMap<String, JsValue>>,
+}
+
+impl Context<'_> {
+    fn string(&self, text: &str) -> JsValue {
+        let mut strings = self.strings.borrow_mut();
+        if let Some(known) = strings.get(text) {
+            return known.clone();
+        }
+        let string = JsValue::from_str(text);
+        strings.insert(text.to_owned(), string.clone());
+        string
+    }
+}
+
 /// A value that is converted while it is serialised.
 struct Shaped<'a, T: ?Sized> {
     value: &'a T,
-    naming: Naming<'a>,
+    context: &'a Context<'a>,
     meaning: Meaning,
 }
 
 impl<T: ?Sized + Serialize> Serialize for Shaped<'_, T> {
     fn serialize<S: Serializer>(&self, inner: S) -> Result<S::Ok, S::Error> {
-        self.value.serialize(Shaping { inner, naming: self.naming, meaning: self.meaning })
+        self.value.serialize(Shaping { inner, context: self.context, meaning: self.meaning })
     }
 }
 
 /// A serialiser, or a part of one, that converts what passes through it.
 struct Shaping<'a, S> {
     inner: S,
-    naming: Naming<'a>,
+    context: &'a Context<'a>,
     meaning: Meaning,
 }
 
 impl<'a, S> Shaping<'a, S> {
     fn wrap<P>(self, type_name: &str, part: impl FnOnce(S) -> P) -> Shaping<'a, P> {
         let meaning = Meaning::of(type_name);
-        Shaping { inner: part(self.inner), naming: self.naming, meaning }
+        Shaping { inner: part(self.inner), context: self.context, meaning }
     }
 
     fn shaped<'v, T: ?Sized>(&self, value: &'v T) -> Shaped<'v, T>
     where
         'a: 'v,
     {
-        Shaped { value, naming: self.naming, meaning: self.meaning }
+        Shaped { value, context: self.context, meaning: self.meaning }
     }
 }
 
@@ -139,7 +156,7 @@ macro_rules! open {
 
         $(fn $method(self, $($arg: $type),*) -> Result<Self::$part, S::Error> {
             let opened = self.wrap($name, |inner| inner.$method($($arg),*));
-            Ok(Shaping { inner: opened.inner?, naming: opened.naming, meaning: opened.meaning })
+            Ok(Shaping { inner: opened.inner?, context: opened.context, meaning: opened.meaning })
         })*
     };
 }
@@ -162,16 +179,19 @@ impl<'a, S: Serializer> Serializer for Shaping<'a, S> {
         serialize_f32(f32);
         serialize_f64(f64);
         serialize_char(char);
-        serialize_str(&str);
         serialize_bytes(&[u8]);
         serialize_unit_struct(Name);
     }
 
+    fn serialize_str(self, text: &str) -> Result<S::Ok, S::Error> {
+        serde_wasm_bindgen::preserve::serialize(&self.context.string(text), self.inner)
+    }
+
     fn serialize_u32(self, number: u32) -> Result<S::Ok, S::Error> {
-        match self.naming.name(self.meaning, number) {
-            Some(name) => self.inner.serialize_str(name),
+        match self.context.naming.name(self.meaning, number) {
+            Some(name) => self.serialize_str(name),
             None if matches!(self.meaning, Meaning::Offset) => {
-                self.inner.serialize_u32(self.naming.offsets.utf16(number))
+                self.inner.serialize_u32(self.context.naming.offsets.utf16(number))
             }
             None => self.inner.serialize_u32(number),
         }
@@ -195,7 +215,7 @@ impl<'a, S: Serializer> Serializer for Shaping<'a, S> {
         name: Name,
         value: &T,
     ) -> Result<S::Ok, S::Error> {
-        let value = Shaped { value, naming: self.naming, meaning: Meaning::of(name) };
+        let value = Shaped { value, context: self.context, meaning: Meaning::of(name) };
         self.inner.serialize_newtype_struct(name, &value)
     }
 
@@ -269,7 +289,8 @@ impl<S: SerializeMap> SerializeMap for Shaping<'_, S> {
     type Error = S::Error;
 
     fn serialize_key<T: ?Sized + Serialize>(&mut self, key: &T) -> Result<(), S::Error> {
-        self.inner.serialize_key(key)
+        let key = Shaped { value: key, context: self.context, meaning: Meaning::Itself };
+        self.inner.serialize_key(&key)
     }
 
     fn serialize_value<T: ?Sized + Serialize>(&mut self, value: &T) -> Result<(), S::Error> {

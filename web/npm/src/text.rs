@@ -3,15 +3,16 @@
 //! Edits are made on the JavaScript string itself, so that all other code units stay unchanged.
 
 use crate::{
-    answer::plain,
     argument::{self, Properties},
     error::{Outcome, bad_argument},
+    plain::plain,
     source::{Source, units_read},
     view::ParsedView,
 };
 use fencelab::{
     ids::StoreId,
     program::Document,
+    say,
     timeline::{self, ast::Span},
 };
 use js_sys::JsString;
@@ -57,7 +58,10 @@ pub fn edit(
     let (start, end) = span(&text, &edit.get("span")?, "edit.span")?;
     let new = argument::string(&edit.get("text")?, "edit.text")?;
     if text.length().saturating_add(new.length()) > EDITED_UNITS_MAX {
-        return Err(bad_argument("edit.text", "edit.text is too long"));
+        return Err(bad_argument(
+            "edit.text",
+            &|lang| say!(lang, zh: "edit.text太长", en: "edit.text is too long"),
+        ));
     }
     let (before, after) = (text.slice(0, start), text.slice(end, text.length()));
     Ok(before.concat(&new).concat(&after).into())
@@ -77,7 +81,11 @@ pub fn set_time(
     let to = argument::time(ms, "ms")?;
     let number = String::from(text.slice(start, end.min(start + TIME_UNITS_MAX)));
     if end - start > TIME_UNITS_MAX || timeline::parse_time(&number).is_err() {
-        return Err(bad_argument("span", "span must be that of a time in the text, such as 30s"));
+        return Err(bad_argument("span", &|lang| {
+            say!(lang,
+                zh: "span必须对应文本里的一个时间，比如30s",
+                en: "span must be that of a time in the text, such as 30s")
+        }));
     }
     let new = timeline::set_time(&number, Span::new(0, number.len()), to).text;
     plain(&UnitsEdit { span: Units { start, end }, text: &new })
@@ -85,6 +93,9 @@ pub fn set_time(
 
 /// Maximum length of a time in the text, in code units. No real one comes near it.
 const TIME_UNITS_MAX: u32 = 128;
+
+/// How much of a store's name is read, in code units. A text's names are far shorter.
+const NAME_UNITS_MAX: u32 = 1_024;
 
 /// Creates an edit that changes a store's policy.
 #[wasm_bindgen(js_name = setPolicy, unchecked_return_type = "Edit")]
@@ -94,19 +105,23 @@ pub fn set_policy(
     #[wasm_bindgen(unchecked_param_type = "Policy")] policy: &JsValue,
 ) -> Outcome {
     let source = Source::read(text)?;
-    let (name, policy) = (argument::name(store, "store")?, argument::policy(policy, "policy")?);
+    let name = String::from(argument::string(store, "store")?.slice(0, NAME_UNITS_MAX));
+    let policy = argument::policy(policy, "policy")?;
     let stores = &source.document.parsed.timeline.cast.stores;
     let Some((id, _)) = (0..).zip(stores).find(|(_, known)| **known == name) else {
         let there = stores.join(", ");
-        let message = format!("the text declares no store {name:?}; it declares: {there}");
-        return Err(bad_argument("store", &message));
+        return Err(bad_argument("store", &|lang| {
+            say!(lang,
+                zh: "文本里没有声明存储{name:?}，已声明的有：{there}",
+                en: "the text declares no store {name:?}; it declares: {there}")
+        }));
     };
     match timeline::set_policy(&source.document.parsed, StoreId(id), policy) {
         Some(edit) => source.naming().shape(&edit),
-        None => {
-            let message = format!("the line of store {name:?} cannot be read");
-            Err(bad_argument("store", &message))
-        }
+        None => Err(bad_argument(
+            "store",
+            &|lang| say!(lang, zh: "声明存储{name:?}的那一行有语法错误", en: "the line of store {name:?} cannot be read"),
+        )),
     }
 }
 
@@ -117,9 +132,13 @@ struct UnitsEdit<'a> {
     text: &'a str,
 }
 
+/// A piece of a text, in UTF-16 code units: `text.slice(span.start, span.end)`.
 #[derive(Serialize)]
-struct Units {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Span"))]
+pub struct Units {
+    /// The first code unit, from 0.
     start: u32,
+    /// The code unit after the last.
     end: u32,
 }
 
@@ -130,11 +149,11 @@ fn span(text: &JsString, value: &JsValue, argument: &'static str) -> Outcome<(u3
     let (start, end) = (end_of("start")?, end_of("end")?);
     if start > end || end > text.length() || within(text, start) || within(text, end) {
         let length = text.length();
-        let message = format!(
-            "{argument} must be a piece of the text, which has {length} UTF-16 code units; \
-             {start} to {end} is none"
-        );
-        return Err(bad_argument(argument, &message));
+        return Err(bad_argument(argument, &|lang| {
+            say!(lang,
+                zh: "{argument}必须是文本中的一段。文本有{length}个UTF-16码元，{start}到{end}不是其中的一段",
+                en: "{argument} must be a piece of the text, which has {length} UTF-16 code units; {start} to {end} is none")
+        }));
     }
     Ok((start, end))
 }

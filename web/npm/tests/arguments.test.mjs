@@ -50,7 +50,7 @@ test("a token is a bigint of 64 bits", () => {
 
   const tokens = new TokenGenerator();
   refuses("source.from", () => tokens.setSource("K", { kind: "per-key", from: 41 }));
-  refuses("source.from", () => tokens.setSource("K", { kind: "global" }));
+  refuses("source.from", () => tokens.setSource("K", { kind: "global", from: null }));
   refuses("source.kind", () => tokens.setSource("K", { kind: "random" }));
   for (const source of [undefined, null, "uuid", [], 1n]) {
     refuses("source", () => tokens.setSource("K", source));
@@ -61,14 +61,14 @@ test("a time is whole, not negative, and at most a day", () => {
   const locks = new LeaseManager();
   const tokens = { kind: "uuid" };
   locks.define("L", { lease: 1, tokens });
-  for (const now of [-1, 0.5, NaN, Infinity, Date.now(), "0", 0n, undefined, null, new Date()]) {
+  for (const now of [-1, 0.5, NaN, Infinity, Date.now(), "0", 0n, null, new Date()]) {
     refuses("request.now", () => locks.acquire({ lock: "L", client: "A", now }));
     refuses("request.now", () => locks.holder({ lock: "L", now }));
   }
   refuses("request.clientClock", () =>
     locks.acquire({ lock: "L", client: "A", now: 0, clientClock: null }));
   refuses("settings.lease", () => locks.define("L", { lease: -1, tokens }));
-  refuses("settings.tokens", () => locks.define("L", { lease: 1 }));
+  refuses("settings.tokens", () => locks.define("L", { lease: 1, tokens: "uuid" }));
   refuses("clientClock", () => new TokenGenerator().mint("L", -1));
 });
 
@@ -77,8 +77,9 @@ test("names are strings, not too long, and well-formed", () => {
   const row = (row) => refuses("request.row", () => store.write({ row, value: "x" }));
   for (const name of [null, 1, {}, "\ud800", "x\udc00", "x".repeat(1_025)]) row(name);
   assert.equal(store.write({ row: "x".repeat(1_024), value: "\ufffd🧪" }).row.value, "\ufffd🧪");
-  refuses("request.value", () => store.write({ value: "\ud800" }));
-  refuses("request.value", () => store.write({ value: "x".repeat(2 ** 20 + 1) }));
+  // A value is never converted to UTF-8, so it can be any string.
+  for (const value of ["\ud800", "x".repeat(2 ** 20 + 1)]) assert.equal(store.write({ row: "r", value }).row.value, value);
+  refuses("request.value", () => store.write({ row: "r", value: 1 }));
   refuses("lock", () => new TokenGenerator().mint());
   refuses("name", () => store.row(null));
 });
@@ -88,7 +89,7 @@ test("an option that does not exist is not overlooked", () => {
   const message = refuses("request.tokn", () => store.write({ tokn: 41n, value: "x" }));
   assert.match(message, /row, token, value/);
   store.write({ __proto__: { inherited: 1 }, value: "x" });
-  refuses("request.a symbol", () => store.write({ [Symbol("s")]: 1, value: "x" }));
+  refuses("options.a symbol", () => api.explore("", { [Symbol("s")]: 1 }));
 });
 
 test("a request is an object", () => {
@@ -116,7 +117,7 @@ test("what a getter throws is the cause of the refusal", () => {
   const store = new FencedStore("any");
   const cause = new RangeError("mine");
   const request = { get value() { throw cause; } };
-  for (let round = 0; round < 100; round += 1) refuses("request.value", () => store.write(request));
+  for (let round = 0; round < 100; round += 1) refuses("request", () => store.write(request));
   assert.throws(() => store.write(request), { cause });
   refuses("request", () => store.write(revoked()));
   refuses("request", () => store.write(new Proxy({}, { ownKeys: () => { throw cause; } })));

@@ -120,10 +120,36 @@ test("Vite builds it, and serves it during development, without any options", as
   }
 });
 
+test("the classes keep all 64 bits of a token there, and take no number for one", async () => {
+  await tab.goto(`${home}/module.html`);
+  const answers = await tab.evaluate(async () => {
+    const { FencedStore, LeaseManager, toJSON } = await import("/node_modules/fencelab/index.js");
+    const locks = new LeaseManager();
+    locks.define("L", { lease: 10, tokens: { kind: "per-key", from: 2n ** 64n - 2n } });
+    const { token } = locks.acquire({ lock: "L", client: "A" });
+    const store = new FencedStore("greater");
+    store.write({ token, value: "x" });
+    const answers = [toJSON(locks.acquire({ lock: "L", client: "B" })), toJSON(store.write({ token, value: "x" }))];
+    try {
+      store.write({ token: 41, value: "x" });
+    } catch (error) {
+      answers.push(error.argument);
+    }
+    return answers;
+  });
+  assert.deepEqual(answers, [
+    '{"granted":false,"reason":"held","by":"A"}',
+    '{"accepted":false,"reason":"duplicate","seen":"18446744073709551614"}',
+    "request.token",
+  ]);
+});
+
 test("a panic is one call's error there, too", async () => {
   await tab.goto(`${home}/module.html`);
   const codes = await tab.evaluate(async (text) => {
     const { FencedStore, run } = await import("/panics/index.js");
+    const { RawFencedStore } = await import("/panics/machines.js");
+    RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy");
     const store = new FencedStore("any");
     const code = (call) => {
       try {
@@ -132,7 +158,7 @@ test("a panic is one call's error there, too", async () => {
         return error.code;
       }
     };
-    return [code(() => store.panicForTest()), code(() => store.policy), run(text).passed];
+    return [code(() => store.backup()), code(() => store.policy), run(text).passed];
   }, seed);
   assert.deepEqual(codes, ["panic", "gone", true]);
 });

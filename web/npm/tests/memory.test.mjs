@@ -6,7 +6,7 @@ import { folder, load } from "./support.mjs";
 const { FencedStore, LeaseManager } = await load(folder, "index.js");
 // The module is loaded when it's first used. After that, `initSync` gives its exports.
 new FencedStore("any").free();
-const { memory } = (await load(folder, "fencelab.js")).initSync();
+const { memory } = (await load(folder, "machines.js")).initSync();
 
 /** Repeats a request, and checks that the module's memory is soon as large as it will get. */
 const repeats = (times, request) => {
@@ -23,9 +23,14 @@ test("a new client's name with each request", () => {
   locks.define("M", { lease: 86_400_000, tokens: { kind: "global", from: 1n } });
   locks.acquire({ lock: "M", client: "the first", now: 0 });
   repeats(20_000, (turn) => {
-    locks.acquire({ lock: "L", client: `client ${turn}`.repeat(9), now: turn % 1_000 });
+    const request = { lock: "L", client: `client ${turn}`.repeat(9) };
+    const lease = locks.acquire(request);
+    locks.acquire({ lock: "M", client: request.client });
+    // Every other lease expires before its release. A client that never releases has to be remembered.
+    locks.advance(turn % 2 === 0 ? 10 : 0);
+    locks.release(turn % 3 === 0 ? request : lease);
   });
-  const refused = locks.acquire({ lock: "M", client: "the last", now: 1 });
+  const refused = locks.acquire({ lock: "M", client: "the last" });
   assert.equal(refused.by, "the first", "a holder's name is kept");
 });
 

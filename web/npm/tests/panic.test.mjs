@@ -1,17 +1,28 @@
 // A panic is an error of one call, not the end of the package.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { folder, folderThatPanics, load, seed, thrown } from "./support.mjs";
 
-const { FencedStore, LeaseManager, TokenGenerator, edit, run } = await load(
-  folderThatPanics,
-  "index.js",
-);
+// Only the large module has exports that panic, and only the slim entry has its classes there.
+const { FencedStore, LeaseManager, TokenGenerator, edit, initSync, run } = await load(folderThatPanics, "slim.js");
+initSync(readFileSync(join(folderThatPanics, "fencelab_bg.wasm")));
 const glue = await load(folderThatPanics, "fencelab.js");
-const { guarded } = await load(folderThatPanics, "guard.js");
-const panic = (store) => store.panicForTest();
-const trap = guarded(glue.trapForTest);
+const { guard } = await load(folderThatPanics, "api.js");
+const trap = guard.wrap(glue.trapForTest);
+
+const { backup: realBackup } = glue.RawFencedStore.prototype;
+
+/** Calls a method of the store that panics, by putting the panic behind `backup`. */
+const panic = (store) => {
+  glue.RawFencedStore.prototype.backup = glue.RawFencedStore.prototype.panicForTest;
+  try {
+    store.backup();
+  } finally {
+    glue.RawFencedStore.prototype.backup = realBackup;
+  }
+};
 
 test("after a panic the next call works, as often as it happens", () => {
   for (let round = 0; round < 5; round += 1) {
@@ -91,9 +102,24 @@ test("a panic says nothing on the console", () => {
 
 test("the package that ships cannot be made to panic", async () => {
   assert.ok(existsSync(folder));
-  const { FencedStore: Shipped } = await load(folder, "index.js");
-  assert.equal("panicForTest" in Shipped.prototype, false);
-  assert.equal("trapForTest" in (await load(folder, "fencelab.js")), false);
+  for (const script of ["fencelab.js", "machines.js"]) {
+    const shipped = await load(folder, script);
+    assert.equal("panicForTest" in shipped.RawFencedStore.prototype, false);
+    assert.equal("trapForTest" in shipped, false);
+  }
+});
+
+test("the small module recovers from a panic by itself, and a panic of the large one costs it no object", async () => {
+  const { FencedStore: Small } = await load(folderThatPanics, "index.js");
+  const store = new Small("greater", { rows: { price: "100" } });
+  thrown("panic", trap);
+  assert.equal(store.row("price").value, "100");
+
+  const { RawFencedStore } = await load(folderThatPanics, "machines.js");
+  RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy");
+  assert.match(thrown("panic", () => store.backup()).message, /checked the policy/);
+  thrown("gone", () => store.row("price"));
+  assert.equal(new Small("any").write({ value: "x" }).accepted, true);
 });
 
 test("a backup from before a panic is gone, and the store that was to take it stays", () => {

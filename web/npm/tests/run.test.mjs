@@ -53,7 +53,7 @@ test("every event has its place, its causes and a sentence in both languages", (
   }
   const kinds = new Set(events.map(({ kind }) => kind));
   const declared = read("web/npm/types/run.d.ts").match(/type EventKind =.*?\n\n/s)[0];
-  const all = [...declared.matchAll(/\{ kind: "([a-z-]+)"/g)].map(([, kind]) => kind);
+  const all = [...declared.matchAll(/\{ "kind": "([a-z-]+)"/g)].map(([, kind]) => kind);
   assert.deepEqual([...kinds].sort(), all.sort());
 });
 
@@ -123,4 +123,19 @@ test("an empty text is a timeline in which nothing happens", () => {
   const it = run("");
   assert.deepEqual(it.events, []);
   assert.equal(it.outcome.kind, "no-writes");
+});
+
+test("a long run's events and messages are made on demand, and are like a short run's", async () => {
+  const text = `lock L lease 10m\nstore S\nA acquire\n${'A write "x" delay 10ms\n'.repeat(600)}`;
+  const long = run(text);
+  assert.ok(long.events.length > 1_000);
+  assert.equal(long.events, long.events);
+  const whole = (await load(folder, "fencelab.js")).run(text);
+  assert.deepEqual(run(text), whole);
+  assert.deepEqual(structuredClone(run(text)), whole);
+  assert.equal(toJSON(Object.freeze(run(text))), toJSON(whole));
+
+  long.events = [];
+  assert.deepEqual([long.events, long.messages], [[], whole.messages]);
+  assert.ok("value" in Object.getOwnPropertyDescriptor(run(seed), "events"), "a short run prints its events");
 });

@@ -180,11 +180,20 @@ const grants: (Grant | undefined)[] = [
   locks.holder({ lock: "L", now: 0 }),
   locks.expire({ lock: "L", now: 0 }),
 ];
+locks.define("M", { lease: 10_000 });
+locks.advance(locks.now + 1);
+if (acquired.granted) locks.release(acquired);
+if (acquired.granted) locks.renew({ ...acquired, now: 2 });
+// @ts-expect-error a refusal is no lease
+locks.release(acquired);
+const counters = [locks.nextToken("L"), locks.state.locks[0]?.nextToken, tokens.state.locks[0]?.nextToken];
+is<typeof counters, (bigint | undefined)[]>(true);
+is<Extract<Outcome, { kind: "goal-missed" }>["value"], string | undefined>(true);
 // @ts-expect-error there is no lock without a name
 locks.holder({ now: 0 });
 
 {
-  using store = new FencedStore("greater");
+  using store = new FencedStore("greater", { rows: { r: "x" } });
   is<typeof store.policy, Policy>(true);
   const seen = (answer: Written | Raised): bigint | undefined =>
     !answer.accepted && answer.reason === "stale" ? answer.seen : undefined;

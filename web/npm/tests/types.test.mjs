@@ -52,17 +52,20 @@ const machines = () => {
   const stores = ["any", "greater", "greater-or-equal", "holder"].map((it) => new FencedStore(it));
   const tokens = [undefined, 2n, 1n, 2n, 3n];
   return [
-    ...[ask, { ...ask, now: 5 }, { ...ask, now: 20 }].map((it) => ["Acquired", locks.acquire(it)]),
-    ...[0, 30].flatMap((now) => [
-      ["Renewed", locks.renew({ ...ask, now })],
-      ["Checked", locks.check({ ...ask, now })],
-      ["Released", locks.release({ ...ask, now })],
+    ...[ask, { ...ask, now: 5 }, { ...ask, client: "B", now: 20 }].map((it) => ["Acquired", locks.acquire(it)]),
+    ["Lease", locks.holder({ lock: "L" })],
+    ["LeaseManagerState", locks.state],
+    ...[20, 30].flatMap((now) => [
+      ["Renewed", locks.renew({ ...ask, client: "B", now })],
+      ["Checked", locks.check({ ...ask, client: "B", now })],
+      ["Released", locks.release({ ...ask, client: "B", now })],
     ]),
-    ["Released", locks.release(ask)],
+    ["Acquired", locks.acquire({ ...ask, now: 40 })],
     ...stores.flatMap((store) => tokens.flatMap((token) => [
       ["WouldAccept", store.check({ token })],
       ["Written", store.write({ token, value: "x" })],
       ["Row", store.row()],
+      ["FencedStoreState", store.state],
       ["Raised", store.raise({ token: token ?? 1n })],
     ])),
   ];
@@ -73,6 +76,7 @@ test("results have the types that are declared", () => {
     seed, everything, "", withPause("5s"), withPause("9.5s"), edit(seed, setPolicy(seed, "S", "any")),
     seed.replace("token=42", "token=43"), seed.replace("lease=10s", "lease=9s"),
     everything.replace("-> denied", "-> granted").replace("accepted\n", "rejected\n"),
+    'lock L\nstore S = 1\nA acquire\nA write -2\nalways S >= 0\n',
     "lock L lease 10s\nA acquire -> denied\nexpect tokens-regressed violated\nlease of B expires\n",
   ];
   const values = texts.flatMap((text) => [

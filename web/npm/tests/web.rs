@@ -1,28 +1,17 @@
-//! The exported functions and classes, called with JavaScript values in a real browser.
+//! The exported functions, called with JavaScript values in a real browser. `browser.test.mjs` has the classes, which are
+//! partly JavaScript.
 
 #![cfg(target_arch = "wasm32")]
 #![expect(clippy::unwrap_used, reason = "a test may panic")]
 
-use fencelab_bindings::{
-    FencedStore, LeaseManager, TokenGenerator, edit, flips, format, handles, parse, run,
-    set_policy, set_time,
-};
-use js_sys::{Array, BigInt, Error, JSON, Object, Reflect};
+use fencelab_bindings::{edit, flips, format, handles, parse, run, set_policy, set_time};
+use js_sys::{Array, BigInt, Error, Object, Reflect};
 use wasm_bindgen::{JsCast, prelude::*};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
 const SEED: &str = include_str!("../../../tests/timelines/ok/seed.tl");
-
-/// An object with these properties.
-fn object<const N: usize>(properties: [(&str, JsValue); N]) -> JsValue {
-    let object = Object::new();
-    for (key, value) in properties {
-        Reflect::set(&object, &key.into(), &value).unwrap();
-    }
-    object.into()
-}
 
 /// A property, by its path.
 fn at(value: &JsValue, path: &str) -> JsValue {
@@ -91,48 +80,8 @@ fn without_a_check_a_write_is_lost() {
 }
 
 #[wasm_bindgen_test]
-fn the_machines_answer_with_plain_objects() {
-    let first = BigInt::from(u64::MAX - 2);
-    let source = object([("kind", "per-key".into()), ("from", first.into())]);
-    let locks = LeaseManager::new();
-    let settings = object([("lease", 10.into()), ("tokens", source.clone())]);
-    locks.define(&"L".into(), &settings).unwrap();
-    let ask = |client: &str, now: u32| {
-        object([("lock", "L".into()), ("client", client.into()), ("now", now.into())])
-    };
-    let granted = locks.acquire(&ask("A", 0)).unwrap();
-    assert_eq!(at(&granted, "granted"), JsValue::TRUE);
-    assert_eq!(at(&granted, "token"), JsValue::from(u64::MAX - 2));
-    let refused = JSON::stringify(&locks.acquire(&ask("B", 9)).unwrap()).unwrap();
-    assert_eq!(refused, r#"{"granted":false,"reason":"held","by":"A"}"#);
-
-    let store = FencedStore::new(&"greater".into()).unwrap();
-    let token = at(&granted, "token");
-    let write = object([("token", token.clone()), ("value", "x".into())]);
-    assert_eq!(text_at(&store.write(&write).unwrap(), "row.value"), "x");
-    let again = store.write(&write).unwrap();
-    assert_eq!(text_at(&again, "reason"), "duplicate");
-    assert_eq!(at(&again, "seen"), token);
-
-    let tokens = TokenGenerator::new();
-    tokens.set_source(&"L".into(), &source).unwrap();
-    assert_eq!(tokens.mint(&"L".into(), &JsValue::UNDEFINED).unwrap(), token);
-}
-
-#[wasm_bindgen_test]
-fn a_number_is_no_token() {
-    let store = FencedStore::new(&"greater".into()).unwrap();
-    let write = object([("token", 41.into()), ("value", "x".into())]);
-    let error = store.write(&write).unwrap_err();
-    assert_eq!(code(&error), "bad-argument");
-    assert_eq!(text_at(&error, "argument"), "request.token");
-    assert!(String::from(error.message()).contains("write 41n"));
-}
-
-#[wasm_bindgen_test]
 fn nothing_is_coerced() {
     for value in [JsValue::UNDEFINED, JsValue::NULL, 1.into(), Array::new().into()] {
         assert_eq!(code(&parse(&value).unwrap_err()), "bad-argument");
-        assert_eq!(code(&FencedStore::new(&value).err().unwrap()), "bad-argument");
     }
 }

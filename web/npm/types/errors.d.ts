@@ -5,6 +5,8 @@ export interface BadArgument extends Error {
   code: "bad-argument";
   /** Which one, as the caller wrote it: `request.token`. For the object of a method, `this`. */
   argument: string;
+  /** The message, in Chinese and in English. */
+  sentence: Words;
 }
 
 /** A text has errors, so it cannot be run. */

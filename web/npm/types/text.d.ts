@@ -1,132 +1,37 @@
-// What can be said about a text without running it, and how it is edited.
+// Generated from Rust. To update it, run: UPDATE=1 cargo test --workspace --lib types::generate
 
-/** A sentence or a name, in Chinese and in English. */
-export interface Words {
-  zh: string;
-  en: string;
-}
+/** The names behind the ids, each list in order of first appearance. */
+export type Cast = {
+    /** Names of the clients. */ clients: Array<string>,
+    /** Names of the locks. */ locks: Array<string>,
+    /** Names of the stores. */ stores: Array<string>,
+    /** Names of the rows. Row 0 is the default, for writes that name no row. */ rows: Array<string>,
+    /** The values that are written, except numbers. */ values: Array<string>,
+    /** The idempotency keys. */ keys: Array<string>,
+    /** Names of the tasks. */ tasks: Array<string>, };
 
-/**
- * A piece of a text, in UTF-16 code units: `text.slice(span.start, span.end)`.
- */
-export interface Span {
-  /** The first code unit, from 0. */
-  start: number;
-  /** The code unit after the last. */
-  end: number;
-}
-
-/** Replaces a piece of a text. An empty span inserts. */
-export interface Edit {
-  span: Span;
-  text: string;
-}
-
-/** An edit that mends a mistake. */
-export interface Fix extends Edit {
-  /** What a button would say. */
-  label: Words;
-}
-
-/** The names in a timeline, each list in order of first appearance. */
-export interface Cast {
-  clients: string[];
-  locks: string[];
-  stores: string[];
-  /** The first is the empty name: the row that a write means when it names none. */
-  rows: string[];
-  /** Everything that is written somewhere. */
-  values: string[];
-  /** The idempotency keys. */
-  keys: string[];
-  /** The tasks. */
-  tasks: string[];
-}
+/** A process that acquires leases and writes to stores. */
+export type ClientId = string;
 
 /** A lock that the text declares. */
-export interface DeclaredLock {
-  name: string;
-  /** Length of a lease, in milliseconds. */
-  lease: number;
-  /** Line of the text, from 0. */
-  line: number;
-}
+export type DeclaredLock = { name: string,
+    /** The length of a lease, in milliseconds. */ lease: Ms,
+    /** The line of the text, from 0. */ line: number, };
 
 /** A store that the text declares. */
-export interface DeclaredStore {
-  name: string;
-  policy: Policy;
-  /** Line of the text, from 0. */
-  line: number;
-}
+export type DeclaredStore = { name: string, policy: Policy,
+    /** The line of the text, from 0. */ line: number, };
 
-/** A text that was read. */
-export interface Parsed {
-  /** Of this format, as in `Run`. */
-  version: 2;
-  /** Every line means something, so the text can be run. There may be warnings. */
-  readable: boolean;
-  /** The text is a program, and not a timeline. */
-  program: boolean;
-  /** What is wrong, in the order of the text. */
-  diagnostics: Diagnostic[];
-  /** The names in it. */
-  cast: Cast;
-  locks: DeclaredLock[];
-  stores: DeclaredStore[];
-}
+/** A diagnostic, in words. */
+export type Diagnostic = { code: DiagnosticCode,
+    /** With an error, the line means nothing. With a warning, it may not mean what was intended. */ severity: Severity,
+    /** The piece of text, or the empty place at which something is missing. */ span: Span,
+    /** The line of the text, from 0. */ line: number, message: Words,
+    /** What to do about it. */ help: Words,
+    /** `edit(text, fix)` repairs it. */ fix: Fix | undefined, };
 
-/** One thing that is wrong with a text. */
-export interface Diagnostic {
-  code: DiagnosticCode;
-  /** With an error the line means nothing; with a warning perhaps not what was meant. */
-  severity: "error" | "warning";
-  /** The piece of text, or the empty place at which something is missing. */
-  span: Span;
-  /** Line of the text, from 0. */
-  line: number;
-  message: Words;
-  /** What to do about it. */
-  help: Words;
-  /** `edit(text, fix)` mends it. */
-  fix: Fix | undefined;
-}
-
-/** What is wrong. */
+/** What is wrong in a text. */
 export type DiagnosticCode =
-  | "no-worker"
-  | "outside-worker"
-  | "inside-worker"
-  | "missing-colon"
-  | "empty-block"
-  | "bad-indent"
-  | "mixed-indent"
-  | "inline-block"
-  | "stray-else"
-  | "stray-break"
-  | "unknown-condition"
-  | "time-in-program"
-  | "fault-in-program"
-  | "expectation-in-program"
-  | "name-in-front"
-  | "then-write"
-  | "no-read"
-  | "no-write"
-  | "impossible-answer"
-  | "never-denied"
-  | "never-runs"
-  | "unwritten-goal"
-  | "too-many-workers"
-  | "too-deep"
-  | "too-many-steps"
-  | "too-many-renewals"
-  | "no-version-sent"
-  | "read-not-used"
-  | "failover-loses-nothing"
-  | "revoke-frees-nothing"
-  | "drag-changes-nothing"
-  | "blind-write"
-  | "watchdog-never-renews"
   | "unknown-statement"
   | "missing-action"
   | "unknown-action"
@@ -178,74 +83,93 @@ export type DiagnosticCode =
   | "too-many-names"
   | "misspelt-name"
   | "lock-expires"
-  | "arrives-at-once";
+  | "arrives-at-once"
+  | "no-worker"
+  | "outside-worker"
+  | "inside-worker"
+  | "missing-colon"
+  | "empty-block"
+  | "bad-indent"
+  | "mixed-indent"
+  | "inline-block"
+  | "stray-else"
+  | "stray-break"
+  | "unknown-condition"
+  | "time-in-program"
+  | "fault-in-program"
+  | "expectation-in-program"
+  | "name-in-front"
+  | "then-write"
+  | "no-read"
+  | "no-write"
+  | "impossible-answer"
+  | "never-denied"
+  | "never-runs"
+  | "unwritten-goal"
+  | "too-many-workers"
+  | "too-deep"
+  | "too-many-steps"
+  | "too-many-renewals"
+  | "no-version-sent"
+  | "read-not-used"
+  | "failover-loses-nothing"
+  | "revoke-frees-nothing"
+  | "drag-changes-nothing"
+  | "blind-write"
+  | "watchdog-never-renews";
 
-/**
- * What a store compares before it writes.
- *
- * - `any`: nothing. Tokens are ignored.
- * - `greater`: `token > seen`. Each token is good for one write.
- * - `greater-or-equal`: `token >= seen`. The newest token is good for any number of writes.
- * - `operation`: a higher token, or the newest one with a higher operation number.
- * - `keyed`: `token >= seen`, and an idempotency key. A known key is replayed, even with a stale token.
- * - `key-once`: only an idempotency key. Tokens are ignored.
- * - `holder`: `token = holder`. Only the token that the store was last told of.
- * - `version`, `content`: the row's version or value is still the one that the client read.
- * - `absent`: the row has no value yet.
- */
-export type Policy =
-  | "any"
-  | "greater"
-  | "greater-or-equal"
-  | "operation"
-  | "keyed"
-  | "key-once"
-  | "holder"
-  | "version"
-  | "content"
-  | "absent";
+/** Replaces a span of the text. */
+export type Edit = {
+    /** The span to replace. An empty span inserts. */ span: Span,
+    /** The new text. */ text: string, };
 
-/** A number of the text, and the place in the picture at which it can be taken hold of. */
-export interface Handle {
-  /** What it moves. */
-  kind:
-    | "pause-end"
-    | "job-end"
-    | "start"
-    | "gap"
-    | "delay"
-    | "copy"
-    | "reply-delay"
-    | "lease-end"
-    | "lock-delay"
-    | "store-gap"
-    | "forward";
-  /** The lane that it sits in. */
-  place: Place;
-  /** Line of the text, from 0. */
-  line: number;
-  /** The number and its unit in the text: what `setTime` takes. */
-  span: Span;
-  /** The number, in milliseconds, as are all that follow. */
-  value: number;
-  /** The moment at which the handle would sit if the number were zero. */
-  anchor: number;
-  /** The moment at which it sits. */
-  at: number;
-  /** The least number that makes sense. */
-  min: number;
-  /** The greatest number at which another outcome is looked for. */
-  max: number;
-}
+/** An edit that repairs a mistake. */
+export type Fix = {
+    /** What a button would say. */ label: Words,
+    /** The span to replace. An empty span inserts. */ span: Span,
+    /** The new text. */ text: string, };
 
-/** A value of a handle at which the outcome changes. */
-export interface Flip {
-  /** The first value, in milliseconds, that has the new outcome. */
-  value: number;
-  /** Where that is on the time axis. */
-  at: number;
-  /** The outcome just below it. */
-  before: Outcome;
-  /** The outcome from there on. */
-  after: Outcome;
-}
+/** A drag handle: a number in the text and its position in the picture. */
+export type Handle = {
+    /** What it moves. */ kind: HandleKind,
+    /** Its lane. */ place: Place,
+    /** The line of the text, from 0. */ line: number,
+    /** The number and its unit in the text. If it isn't written yet, the text that it would replace. */ span: Span,
+    /** The number. */ value: Ms,
+    /** Where the handle would sit if the number were zero. */ anchor: Ms,
+    /** Where the handle sits. */ at: Ms,
+    /** The lowest value that makes sense. */ min: Ms,
+    /** The highest value at which `flips` looks for another outcome. */ max: Ms, };
+
+/** What a drag handle moves. */
+export type HandleKind = "pause-end" | "start" | "gap" | "delay" | "copy" | "reply-delay" | "lease-end" | "lock-delay" | "store-gap" | "forward" | "job-end";
+
+/** A key of the lock service. Each lock has its own lease. */
+export type LockId = string;
+
+/** A parsed text. */
+export type Parsed = {
+    /** The version of this format. It goes up when a field is removed, renamed or changes its meaning. */ version: 2,
+    /** Every line means something, so the text can be run. There may be warnings. */ readable: boolean,
+    /** The text is a program, and not a timeline. */ program: boolean,
+    /** What is wrong, in the order of the text. */ diagnostics: Array<Diagnostic>,
+    /** The names in the text. */ cast: Cast, locks: Array<DeclaredLock>, stores: Array<DeclaredStore>, };
+
+/** Where an event happens: its lane in the picture. */
+export type Place = { "kind": "lock", "id": LockId }
+  | { "kind": "client", "id": ClientId }
+  | { "kind": "store", "id": StoreId };
+
+/** How severe a diagnostic is. */
+export type Severity = "error" | "warning";
+
+/** A piece of a text, in UTF-16 code units: `text.slice(span.start, span.end)`. */
+export type Span = {
+    /** The first code unit, from 0. */ start: number,
+    /** The code unit after the last. */ end: number, };
+
+/** A store that clients write to. */
+export type StoreId = string;
+
+/** A sentence or a name, in Chinese and in English. */
+export type Words = { zh: string, en: string, };

@@ -10,60 +10,99 @@ use fencelab::{
 };
 use serde::Serialize;
 
+/// What came of trying every order.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct ExploredView<'a> {
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Explored"))]
+pub struct ExploredView<'a> {
+    /// The version of this format. It goes up when a field is removed, renamed or changes its meaning.
+    #[cfg_attr(test, ts(type = "2"))]
     version: u32,
+    /// Only `"safe"` is a proof.
     answer: Answer,
+    /// Why the answer is `"nothing-to-break"`.
     reason: Option<Reason>,
     sentence: Words,
+    /// The number of orders that were tried. `Number.MAX_SAFE_INTEGER` stands for itself and all above.
     orders: f64,
+    /// The number of different states.
     states: u32,
+    /// Every order was tried. If not, more may go wrong than was found.
     complete: bool,
+    /// What makes it broken: a violated goal or, without goals, each kind of harm. Workers that wait in vain are harm. The first
+    /// example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
     broken: Vec<ExampleView>,
+    /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
     harm: Vec<ExampleView>,
+    /// For a broken timeline, the order that works and differs least: one step happens earlier or later.
     near: Option<NearView<'a>>,
+    /// If asked for, a change of the text after which it's safe in every order, such as a token check, `min 0` or an
+    /// idempotency key. A timeline becomes a program if the change needs a condition. `undefined` if none was found.
     fix: Option<ChangeView<'a>>,
+    /// If asked for, and if nothing can go wrong as long as no write depends on what was read: the text in which they do.
     from_read: Option<ChangeView<'a>>,
+    /// If the timeline leaves something open: the same as a program, with a comment where something is missing.
     program: Option<ChangeView<'a>>,
+    /// Causes, such as tokens that go backward. They do no harm by themselves.
     possible: Vec<ExampleView>,
+    /// What the answer relies on.
     assumed: Vec<Words>,
+    /// Those of `assumed` that say where less than everything was tried.
     bounds: Vec<Words>,
+    /// Which faults were tried, and which weren't.
     faults: Words,
+    /// The kinds of fault that were tried.
     fault_kinds: &'a [FaultKind],
+    /// It's broken, but only if a pause or a message outlasts a lease.
     needs_long_pause: bool,
+    /// What can happen under each policy of the first store, if asked for.
     policies: Vec<PolicyView<'a>>,
+    /// The worst of `broken`, however much bad luck it needs.
     worst: Option<ExampleView>,
+    /// The sentence for a learner: a safe one without faults has no count of states.
     short_sentence: Words,
 }
 
+/// An order that works.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "NearOrder"))]
 struct NearView<'a> {
     #[serde(flatten)]
     near: &'a Near,
     sentence: Words,
 }
 
+/// A changed text, and what has changed.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "TextChange"))]
 struct ChangeView<'a> {
     text: &'a str,
     sentence: Words,
 }
 
+/// An order in which something goes wrong.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Example"))]
 struct ExampleView {
+    /// The order, as a timeline: `run` comes to the same verdict.
     text: String,
+    #[cfg_attr(test, ts(type = r#"Property | "goal" | "deadlock" | "starved""#))]
     problem: &'static str,
+    /// The name of the problem.
     name: Words,
+    /// What goes wrong in this order.
     sentence: Words,
 }
 
+/// What can happen under one policy of a store.
 #[derive(Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PolicyResult"))]
 struct PolicyView<'a> {
     store: StoreId,
     policy: Policy,
     name: Words,
     text: &'a str,
+    /// The writes carry what this policy compares.
     fits: bool,
     answer: Answer,
     broken: Vec<ExampleView>,

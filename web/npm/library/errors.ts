@@ -1,0 +1,11 @@
+// The errors that the package's JavaScript throws. `types/errors.d.ts` describes them.
+import type { BadArgument, FencelabError, Words } from "fencelab/index";
+
+export function coded(code: FencelabError["code"], message: string, options?: ErrorOptions): Error {
+  return Object.assign(new Error(message, options), { code });
+}
+
+/** `argument` names the argument as the caller wrote it, and `sentence` says what would be right. */
+export function badArgument(argument: string, sentence: Words, options?: ErrorOptions): BadArgument {
+  return Object.assign(new Error(sentence.en, options), { code: "bad-argument" as const, argument, sentence });
+}
