@@ -56,7 +56,7 @@ Usage: cargo xtask COMMAND
   measure [OPTIONS]  prints the size of each download, what a drag, a key and a long run
                      cost in a browser, and what Lighthouse says; exit status 1 when a size is over
                      its budget or a page misses a goal
-    --only PART      only `speed` or `lighthouse`
+    --only PART      only `speed`, `lighthouse`, or `package`: what each call of the npm package costs in Node
     --against DIR    measures the site in DIR in the same run, and compares
   release            builds what is published, in target/release-files: the `fencelab` command, the site,
                      the npm package, the crate. Then tries each way to install, outside the checkout
@@ -133,7 +133,7 @@ fn benchmarks(mut options: &[&str]) -> Outcome {
     let (mut only, mut other) = (None, None);
     while let [option, rest @ ..] = options {
         options = match (*option, rest) {
-            ("--only", [part @ ("speed" | "lighthouse"), rest @ ..]) => {
+            ("--only", [part @ ("speed" | "lighthouse" | "package"), rest @ ..]) => {
                 only = Some(*part);
                 rest
             }
@@ -143,6 +143,10 @@ fn benchmarks(mut options: &[&str]) -> Outcome {
             }
             _ => return Err(Failure(HELP.to_owned())),
         };
+    }
+    if only == Some("package") {
+        setup::for_the_site()?;
+        return speed::measure_package();
     }
     setup::for_measuring()?;
     if only != Some("lighthouse") {

@@ -1,9 +1,9 @@
-//! Measures how long a drag, a key press and a long run take in a browser. It prints the figures,
+//! Measures how long a drag, a key press and a long run take in a browser, and each call of the npm package in Node. It prints the figures,
 //! and doesn't judge them.
 
 use crate::{
     browser, npm,
-    run::{Outcome, Tools, about, cargo, npm_program, root, run, target},
+    run::{Outcome, Tools, about, cargo, npm_program, output, program, root, run, target},
 };
 use std::{path::Path, process::Command};
 
@@ -18,6 +18,13 @@ pub fn measure(site: &Path, other: Option<&Path>) -> Outcome {
         .env("FENCELAB_BUNDLE", "none"))?;
     let address = fencelab_server::start(site, 0)?;
     run(bench("speed", &address, other)?.env("FENCELAB_CLI", target().join("release/fencelab")))
+}
+
+/// Times the machines in Rust, and right after that each call of the npm package.
+pub fn measure_package() -> Outcome {
+    npm::package()?;
+    let in_rust = output(cargo().args(["bench", "--package", "fencelab", "--bench", "machines"]))?;
+    run(program("node").args(["web/npm/bench/speed.mjs", in_rust.trim()]))
 }
 
 /// The command for a benchmark of the site at this address, and of another site to compare it with.
