@@ -92,9 +92,12 @@ pub fn check_notices() -> Outcome {
 fn types(package: &Path) -> Outcome<String> {
     let made = package.join("fencelab.d.ts");
     let text = about(&made, std::fs::read_to_string(&made))?;
-    let Some((api, _)) = text.split_once("\nexport type InitInput") else {
+    let Some((api, _)) = text.split_once("export type InitInput") else {
         return Err(Failure(format!("{}: where do the types of `init` begin?", made.display())));
     };
+    // wasm-bindgen indents by the braces at the ends of lines, and so drifts to the right in the generated types.
+    let api: Vec<&str> = api.lines().map(str::trim_start).collect();
+    let api = api.join("\n");
     // Objects have a `[Symbol.dispose]`, which TypeScript knows only with this library.
     Ok(format!("/// <reference lib=\"esnext.disposable\" />\n{api}"))
 }

@@ -25,9 +25,12 @@ afterEach(() => {
 const classes = { FencedStore, LeaseManager, TokenGenerator };
 const made = () => [new FencedStore("any"), new LeaseManager(), new TokenGenerator()];
 
-/** All methods and getters of a class, each as a function that is called on an object. */
+/** Printing never throws: safety.test.mjs tests what it says of a freed object. */
+const PRINTS = Symbol.for("nodejs.util.inspect.custom");
+
+/** All other methods and getters of a class, each as a function that is called on an object. */
 const members = ({ prototype }) =>
-  Reflect.ownKeys(prototype).filter((key) => key !== "constructor").map((key) => {
+  Reflect.ownKeys(prototype).filter((key) => key !== "constructor" && key !== PRINTS).map((key) => {
     const { value, get } = Reflect.getOwnPropertyDescriptor(prototype, key);
     return [key, value ?? get];
   });
