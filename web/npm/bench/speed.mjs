@@ -8,7 +8,7 @@ const { FencedStore, LeaseManager, TokenGenerator } = api;
 
 const TRIES = 9;
 /** A slow call is tried less often. */
-const TIME_MAX_MS = 4_000;
+const TIME_MAX_MS = 1_000;
 
 /**
  * The median time of some work, in milliseconds. Quick work is repeated within each try.

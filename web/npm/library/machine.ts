@@ -25,7 +25,8 @@ export function machineClass<Class extends { prototype: Machine }>(name: string,
     },
   );
   addMethod("toJSON", function (this: Machine): unknown {
-    return JSON.parse(toJSON(this.state));
+    // This class's own getter checks `this`, as every other method does.
+    return JSON.parse(toJSON(Reflect.get(Class.prototype, "state", this)));
   });
   if (Symbol.dispose) addMethod(Symbol.dispose, Class.prototype.free);
   return Object.defineProperty(Class, "name", { value: name });

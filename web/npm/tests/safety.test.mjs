@@ -43,8 +43,8 @@ for (const [entry, { FencedStore, LeaseManager, TokenGenerator, parse, toJSON }]
       const first = locks.acquire(A);
       locks.restore(backup);
       assert.equal(locks.acquire(A).token, first.token);
-      assert.equal(locks.release(first).released, false);
       refuses("request.client", () => locks.release(A));
+      assert.equal(locks.release(first).released, false);
     });
 
     test("with a name throws if that could mean two leases, whoever held the lock in between", () => {
