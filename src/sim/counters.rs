@@ -1,10 +1,10 @@
 //! The next token of each lock, at one point of a run. No event records that, so this simulates the run up to there.
 
 use super::{Event, EventKind, Simulation};
-use crate::{ids::LockId, time::Ms, timeline::ast::Timeline, token::Token};
+use crate::{ids::LockId, timeline::ast::Timeline, token::Token};
 
-/// The token that each lock would mint next, after the first `seen` of the timeline's `events`. `None` if its counter has
-/// run out.
+/// The token that each lock would mint next, after the first `seen` of the timeline's `events`. `None` if it has no
+/// counter, or that has run out.
 #[must_use]
 pub fn next_tokens(timeline: &Timeline, events: &[Event], seen: usize) -> Vec<Option<Token>> {
     let mut simulation = Simulation::new(timeline, ());
@@ -15,7 +15,7 @@ pub fn next_tokens(timeline: &Timeline, events: &[Event], seen: usize) -> Vec<Op
     let locks = (0..).map(LockId).take(timeline.locks.len());
     let next = locks.map(|lock| {
         let minted_ahead = ahead.iter().find_map(|event| minted(&event.kind, lock));
-        minted_ahead.or_else(|| simulation.state.leases.clone().mint(lock, Ms::ZERO).ok())
+        minted_ahead.or_else(|| simulation.state.leases.next_token(lock))
     });
     next.collect()
 }

@@ -189,7 +189,7 @@ fn the_counter_is_the_simulators_at_each_event() {
     };
     let restored = "lock L tokens from 41\nL snapshot\nA acquire\nL restore\nL skip 5";
     assert_eq!(counted(restored), [41, 42, 41, 46].map(Some));
-    assert_eq!(counted("lock L tokens log from 41\nA acquire\nA release"), [41, 42, 43].map(Some));
+    assert_eq!(counted("lock L tokens log from 41\nA acquire\nA release"), [41, 43].map(Some));
     assert_eq!(counted("lock L tokens from 1 bits 1 refuse\nA acquire"), [Some(1), None]);
 
     // Waking and acquiring are one task of the simulator.

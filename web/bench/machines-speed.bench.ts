@@ -11,12 +11,16 @@ test.use({ viewport: { width: 390, height: 844 } });
 
 // From each click until the frame with its sentence is drawn.
 function timesOfTaps(island: Locator): Promise<number[]> {
-  const selectors = ROUND.map((tap) => tap.replace(/^(?:(\w) )?(\w+)$/, (_, worker, name) =>
-    worker ? `[aria-label=${worker}] [name=${name}]` : `[name=${name}]`));
+  const selectors = ROUND.map((tap) =>
+    tap.replace(/^(?:(\w) )?(\w+)$/, (_, worker, name) =>
+      worker ? `[aria-label=${worker}] [name=${name}]` : `[name=${name}]`,
+    ),
+  );
   return island.evaluate(
     async (root, { selectors, count }) => {
       const sentence = (): string | null | undefined => root.querySelector(".fl-machine-sentence")?.textContent;
-      const nextFrame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      const nextFrame = (): Promise<unknown> =>
+        new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       const times: number[] = [];
       for (let tap = 0; tap < count; tap += 1) {
         const button = root.querySelector<HTMLElement>(`${selectors[tap % selectors.length]}:not([aria-disabled])`);
