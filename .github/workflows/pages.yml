@@ -32,7 +32,7 @@ jobs:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20.20.2
+          node-version: 26.15.1
       - run: rustup toolchain install
       - run: cargo xtask build --base "${BASE%/}/" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
         env:

@@ -124,9 +124,9 @@ fn plan(author: Author, base: &str, live: bool) -> Result<Plan, Problem> {
     if let Some(why) = option_env!("FENCELAB_WHY_NO_BUNDLE") {
         return Err(Problem::new(bilingual!(
             zh: "这个fencelab编译时没有带上页面的脚本（{why}），不能生成网页。请用发布的版本，\
-                 或者装好rustup和Node 20以上版本，再给原来的cargo install命令加上--force重新安装",
+                 或者装好rustup和Node 26以上版本，再给原来的cargo install命令加上--force重新安装",
             en: "this `fencelab` can't make pages, because it was built without their scripts ({why}). Take one from \
-                 a release. Or, with rustup and Node 20 or newer, repeat your `cargo install` with --force",
+                 a release. Or, with rustup and Node 26 or newer, repeat your `cargo install` with --force",
         )));
     }
     let files = BUNDLE.iter().map(|(name, bytes)| ((*name).to_owned(), (*bytes).into()));

@@ -8,6 +8,7 @@ use fencelab::{
     verdict::{Impact, Outcome},
     wording::{self, Lang},
 };
+use std::assert_matches;
 
 const COUNTER: &str = "store Count = 0\nA write +1\nB write +1\n";
 const ENDLESS: &str = "lock L\n0s A acquire\n0s A work 20h renewing every 100ms\n";
@@ -22,7 +23,7 @@ fn ran(text: &str) -> Run {
 fn a_missed_goal_is_the_outcome_and_fails_the_run() {
     let text = format!("{COUNTER}finally Count = 3\n");
     let missed = ran(&text);
-    assert!(matches!(missed.outcome, Outcome::GoalMissed { line: 3, .. }));
+    assert_matches!(missed.outcome, Outcome::GoalMissed { line: 3, .. });
     assert_eq!(missed.outcome.impact(), Impact::Harm);
     assert!(!missed.all_passed());
     let sentence = wording::outcome(missed.outcome, &parse(&text).timeline.cast, Lang::En);
@@ -43,9 +44,9 @@ fn a_counterexample_passes_by_expecting_the_value_that_misses_its_goal() {
 #[test]
 fn a_deadlock_and_a_wait_in_vain_are_no_stuck_lock() {
     let crossed = "lock X\nlock Y\nA acquire X\nB acquire Y\nA acquire Y\nB acquire X\n";
-    assert!(matches!(ran(crossed).outcome, Outcome::Deadlock { .. }));
+    assert_matches!(ran(crossed).outcome, Outcome::Deadlock { .. });
     let denied_twice = "lock L\nA acquire\nB acquire\nB acquire\n";
-    assert!(matches!(ran(denied_twice).outcome, Outcome::Starved { .. }));
+    assert_matches!(ran(denied_twice).outcome, Outcome::Starved { .. });
 }
 
 #[test]

@@ -13,7 +13,7 @@ use fencelab::{
     wording::{self, Lang},
 };
 use proptest::{prelude::*, test_runner::RngSeed};
-use std::ops::ControlFlow;
+use std::{assert_matches, ops::ControlFlow};
 
 /// The text after its suggested fixes, one at a time.
 #[track_caller]
@@ -202,7 +202,7 @@ fn a_text_says_all_about_its_figure() {
     assert_eq!((figure.title.as_deref(), figure.ask.as_deref()), (Some("锁不够"), Some("Why?")));
     let notes: Vec<_> = figure.notes.iter().map(|note| (note.line, &*note.text)).collect();
     assert_eq!(notes, [(2, "etcd"), (3, "GC"), (4, "a"), (4, "b")]);
-    assert!(matches!(figure.drag, Some(Drag::Time(span)) if span.of(text) == "15s"));
+    assert_matches!(figure.drag, Some(Drag::Time(span)) if span.of(text) == "15s");
     let neat = "title \"锁不够\"\nask \"Why?\"\nlock L  lease 10s  note \"etcd\"\n1s  A pause 15s drag  note \"GC\"\n2s  A acquire  note \"a\" -> granted  note \"b\"";
     assert_eq!(format(text), neat);
     assert_eq!(parse("drag nothing").figure().drag, Some(Drag::Nothing));

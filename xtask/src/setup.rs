@@ -77,10 +77,10 @@ fn bindgen(mut build: Command) -> Outcome {
 
 fn node() -> Outcome {
     let node = output(program("node").arg("--version"))
-        .map_err(|_| Failure("Node is missing: install Node 20 or newer, with npm".to_owned()))?;
+        .map_err(|_| Failure("Node is missing: install Node 26 or newer, with npm".to_owned()))?;
     let major = node.trim().trim_start_matches('v').split('.').next().and_then(|n| n.parse().ok());
-    if major.is_none_or(|major: u32| major < 20) {
-        return Err(Failure(format!("Node 20 or newer is needed; this is {}", node.trim())));
+    if major.is_none_or(|major: u32| major < 26) {
+        return Err(Failure(format!("Node 26 or newer is needed; this is {}", node.trim())));
     }
     Ok(())
 }

@@ -124,6 +124,7 @@ mod tests {
         lease::{AcquireRequest, LockSettings},
         token::TokenSource,
     };
+    use std::assert_matches;
 
     const A: ClientId = ClientId(0);
     const B: ClientId = ClientId(1);
@@ -139,7 +140,7 @@ mod tests {
         manager.acquire(AcquireRequest::new(Ms(0), A, L)).expect("free");
         for client in [B, C, B] {
             let answer = manager.acquire(AcquireRequest::new(Ms(1), client, L));
-            assert!(matches!(answer, Err(Denied::Queued { .. })), "{answer:?}");
+            assert_matches!(answer, Err(Denied::Queued { .. }));
         }
         manager
     }

@@ -1,6 +1,7 @@
 //! Tests every policy against every token, and the settings of a store.
 
 use super::*;
+use std::assert_matches;
 
 const ROW: RowId = RowId(0);
 const L: LockId = LockId(0);
@@ -170,8 +171,8 @@ fn zero_rows_have_several_meanings() {
     let elsewhere = WriteRequest { row: RowId(1), ..offer(Some(Token(50)), X) };
     assert_eq!(store.write(&elsewhere), Err(Reason::NoRow));
     assert!(store.write(&offer(Some(Token(42)), X)).is_ok());
-    assert!(matches!(store.check(&offer(Some(Token(41)), X)), Err(Reason::Stale { .. })));
-    assert!(matches!(store.check(&offer(Some(Token(42)), X)), Err(Reason::Duplicate { .. })));
+    assert_matches!(store.check(&offer(Some(Token(41)), X)), Err(Reason::Stale { .. }));
+    assert_matches!(store.check(&offer(Some(Token(42)), X)), Err(Reason::Duplicate { .. }));
     let mut store = FencedStore::new(StoreSettings { start: Start::Null, ..settings });
     assert_eq!(store.write(&offer(Some(Token(42)), X)), Err(Reason::Null));
     assert_eq!(store.raise(L, ROW, Token(42)), Err(Reason::Null));

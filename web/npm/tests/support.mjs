@@ -1,12 +1,10 @@
 // What the tests share: where the built package is, and the timelines that they run.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 
-const here = dirname(fileURLToPath(import.meta.url));
-
-export const root = resolve(here, "../../..");
+export const root = resolve(import.meta.dirname, "../../..");
 
 /** Where cargo puts what it builds. */
 export const target = resolve(root, process.env.CARGO_TARGET_DIR ?? "target");

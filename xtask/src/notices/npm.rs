@@ -1,6 +1,6 @@
 //! The npm packages that are bundled into our scripts.
 
-use super::component::{Component, apache, licence_files, read};
+use super::component::{Component, licence_files, read};
 use crate::run::{Failure, Outcome, Tools, read_json, root};
 use std::path::Path;
 
@@ -32,8 +32,7 @@ fn component(name: &str, folder: &Path) -> Outcome<Component> {
     let manifest = read_json(&folder.join("package.json"))?;
     let mut texts = licence_files(folder)?;
     if name == SQLITE {
-        texts.push(sqlite_notice(&folder.join("dist/index.mjs"))?);
-        texts.push(apache()?);
+        texts.push(sqlite_notice(&folder.join("dist/node.mjs"))?);
     }
     if texts.is_empty() {
         return Err(Failure(format!("the npm package `{name}` has no licence file")));
@@ -49,7 +48,7 @@ fn component(name: &str, folder: &Path) -> Outcome<Component> {
     })
 }
 
-/// SQLite has no licence file. Its terms are the first comment of its script.
+/// The licence file covers only the wrapper. SQLite's own terms are the first comment of its script.
 fn sqlite_notice(script: &Path) -> Outcome<String> {
     let text = read(script)?;
     let comment = text.split_once("/* @preserve").and_then(|(_, rest)| rest.split_once("*/"));

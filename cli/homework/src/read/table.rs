@@ -3,7 +3,7 @@
 
 use fencelab::{say, wording::Lang};
 
-const DELIMITERS: [u8; 3] = [b'\t', b',', b';'];
+const DELIMITERS: [u8; 3] = *b"\t,;";
 
 /// The limits of a roster, and of a workbook's sheets.
 pub const ROWS_MAX: usize = 20_000;

@@ -7,7 +7,7 @@ use crate::{
     svg::{Poster, Theme, markup, stand_alone},
 };
 use fencelab::{sim::EventKind, time::Ms, wording::Lang};
-use std::rc::Rc;
+use std::{assert_matches, rc::Rc};
 
 const LATE: &str = "lock L\nstore S\n0s A acquire  caption \"gets\"\n1s A pause 15s  caption \"stops\"\n\
     2s A write \"a\"  caption \"late\"\nlease expires  caption \"ends\"\n12s B acquire\n\
@@ -30,7 +30,7 @@ fn steps_come_in_the_order_of_their_events_and_an_instant_write_has_its_answer()
     assert_eq!(told(LATE), ["0s gets", "1s stops", "10s ends", "13s sends", "16s late"]);
     let story = Story::with_names(LATE, &[]);
     let last = &story.run.events[story.captions.events[4].index()];
-    assert!(matches!(last.kind, EventKind::WriteAccepted { .. }));
+    assert_matches!(last.kind, EventKind::WriteAccepted { .. });
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::{PRICE, assert_broken, assert_safe, checked, explored, first_point, graded, says};
 use fencelab::{explore::Answer, wording::Lang};
 use fencelab_sql::{DoubtKind, Hint, Settings, wording};
+use std::assert_matches;
 
 const FENCED: &str = include_str!("../../../../tests/cases/leases/now-fenced.safe.sql");
 const BOOKING: &str = include_str!("../../../../tests/cases/timeouts/no-lock-written.warns.sql");
@@ -42,7 +43,7 @@ fn a_seeming_lease_has_to_hold_as_a_lock_too() {
             text.replace(" WHERE id = 7", ", fence = :token WHERE id = 7 AND fence < :token");
         let report = explored(&fenced);
         assert_safe(&report);
-        assert!(matches!(report.hints[..], [Hint::HoldsAsGrant(_)]), "{}", says(&report));
+        assert_matches!(report.hints[..], [Hint::HoldsAsGrant(_)], "{}", says(&report));
     }
 }
 
@@ -69,7 +70,7 @@ fn an_old_holder_that_gets_the_new_one_rejected_is_named() {
         SELECT state FROM job;";
     let report = explored(text);
     assert_safe(&report);
-    assert!(matches!(report.hints[..], [Hint::OldHolderWins { .. }]), "{}", says(&report));
+    assert_matches!(report.hints[..], [Hint::OldHolderWins { .. }], "{}", says(&report));
     assert!(first_point(&report).contains("rejected on line 6, because the old holder A"));
 
     assert_eq!(explored(&text.replace("state = 'open';", "attempt = :attempt;")).hints, []);

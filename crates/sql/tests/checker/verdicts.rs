@@ -3,6 +3,7 @@
 use crate::{COUPON, PAY, PRICE, WITHDRAW, assert_safe, checked, explored, graded, says};
 use fencelab::explore::Answer;
 use fencelab_sql::{Cause, EventKind, Place, Report, Settings, Value};
+use std::assert_matches;
 
 const FENCE: &str = "ALTER TABLE product ADD fence bigint NOT NULL DEFAULT 0;";
 
@@ -130,7 +131,7 @@ fn faults_need_more_than_a_fence() {
     assert!(
         matches!(cause(by(plain, false, true)), Cause::LostAnswer(fault) if fault.place.line == 1)
     );
-    assert!(matches!(cause(by(plain, true, false)), Cause::Crash(fault) if fault.place.line == 1));
+    assert_matches!(cause(by(plain, true, false)), Cause::Crash(fault) if fault.place.line == 1);
     // The resent step is rejected, so its worker starts over.
     let fenced = format!(
         "ALTER TABLE account ADD fence int DEFAULT 0; {} AND fence < :token",

@@ -3,6 +3,7 @@
 use super::{Change, ChangeKind, Controls, Dragged, Offer, plan};
 use crate::{Words, grader::Objection};
 use fencelab::{edit::drag::HandleKind, wording::Lang};
+use std::assert_matches;
 
 const LATE: &str = "lock L  lease 10s\nstore S  accepts any\n0s A acquire\n1s A pause 15s\n2s A write \"A\"\n\
                     11s B acquire\n12s B write \"B\"\n";
@@ -62,7 +63,7 @@ fn a_longer_lease_is_no_fix_unless_it_is_the_solution() {
     for lease in ["60s", "forever"] {
         let answer = start.replace("10s", lease);
         let objection = item.grade(&answer, Lang::En).objection;
-        assert!(matches!(objection, Some(Objection::AvoidsExpiry(_))), "{objection:?}");
+        assert_matches!(objection, Some(Objection::AvoidsExpiry(_)));
         assert!(item.was_right(&answer), "a stored answer stays right");
         let lenient = Change { solution: answer.clone(), ..item.clone() };
         assert!(lenient.grade(&answer, Lang::En).is_right());

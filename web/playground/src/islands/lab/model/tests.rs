@@ -4,6 +4,7 @@ use super::*;
 use crate::islands::lab::action::{Action, Direction, Pull};
 use fencelab::{ids::StoreId, sim::EventId, store::Policy, verdict::Outcome};
 use fencelab_diagram::story::{Lane, Way};
+use std::assert_matches;
 use yew::Reducible;
 
 const SEED: &str = include_str!("../../../../../../tests/timelines/ok/seed.tl");
@@ -331,7 +332,7 @@ fn the_flip_points_of_the_pause_are_exact() {
 #[test]
 fn without_a_check_the_result_of_b_is_overwritten() {
     let model = does([Action::SetPolicy(StoreId(0), Policy::Any)]);
-    assert!(matches!(model.story.run.outcome, Outcome::Overwritten { .. }));
+    assert_matches!(model.story.run.outcome, Outcome::Overwritten { .. });
     assert!(model.text.contains("store S  accepts any\n"));
 }
 
