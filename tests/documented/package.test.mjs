@@ -13,8 +13,9 @@ const { place } = project();
 for (const folder of ["javascript", "markdown", "pages"]) {
   cpSync(join(root, "tests/documented", folder), place, { recursive: true });
 }
-for (const name of ["fast-check", "@playwright"]) {
-  symlinkSync(join(root, "web/e2e/node_modules", name), join(place, "node_modules", name));
+// The released example was written for fast-check 4, whose default export version 5 lacks.
+for (const [name, installed] of Object.entries({ "fast-check": "fast-check-4", "@playwright": "@playwright" })) {
+  symlinkSync(join(root, "web/e2e/node_modules", installed), join(place, "node_modules", name));
 }
 
 const RENDERERS = await renderersIn(place);

@@ -64,6 +64,7 @@ test("a longer lease denies the second worker, and the lab says so and moves its
   await expect(page.locator("fencelab-timeline[data-awake]")).toBeVisible();
   const { root, text } = new Timeline(page, "en");
   await paste(text, 'lock L  lease 10s\nstore S  accepts token >= seen\n0s A acquire\n11s B acquire\n13s B write "2"\n32s A write "1"\n');
+  await root.locator(".fl-panels [value=change]").click();
   await root.getByRole("spinbutton", { name: "Length of a lease" }).fill("30");
   await page.keyboard.press("Tab");
   await expect(text, "the field takes the second worker along").toHaveValue(/lease 30s[^]*31s B acquire/);

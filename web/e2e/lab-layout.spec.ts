@@ -82,6 +82,7 @@ test.describe("on a phone", () => {
         .tap();
       await expect(lab.text).toHaveValue(new RegExp(`${who} ${what}`));
     }
+    await lab.root.locator(".fl-panels [value=change]").tap();
     await lab.root.getByText("Rename", { exact: true }).tap();
     await lab.root.getByLabel("Worker 1").tap();
     await page.keyboard.type("B");

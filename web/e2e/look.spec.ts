@@ -105,6 +105,7 @@ for (const { name, width, colorScheme, langs } of LOOKS) {
 
       test(`${lang}: while something is dragged`, async ({ page }) => {
         const lab = await open(page, lang, SEED);
+        await lab.showPanel("change");
         const { x, y, second } = await lab.grip();
         await page.mouse.move(x, y);
         await page.mouse.down();

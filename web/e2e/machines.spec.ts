@@ -32,6 +32,18 @@ async function tapInPlace(root: Locator, taps: string[]): Promise<void> {
   }
 }
 
+test("the end of a pause can be dragged where the machines' playhead stands", async ({ page }) => {
+  await page.goto("/en/lab/");
+  const lab = new Timeline(page, "en");
+  await expect(lab.editor).toBeAttached();
+  const { x, y, second } = await lab.grip();
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x - 13 * second, y, { steps: 4 });
+  await page.mouse.up();
+  await expect(lab.headline).toHaveAttribute("data-outcome", "in-order");
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true });
 

@@ -26,6 +26,7 @@ async function isKept(page: Page): Promise<void> {
 async function wakes(page: Page, lang: Lang): Promise<void> {
   const timeline = new Timeline(page, lang);
   await timeline.root.scrollIntoViewIfNeeded();
+  await timeline.showPanel("change");
   await timeline.field.fill("0");
   await timeline.field.press("Enter");
   await expect(timeline.headline).toHaveText(WORDS[lang].inOrder);

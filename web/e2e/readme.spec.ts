@@ -78,6 +78,7 @@ const TUTORIAL_PICTURES = [
 for (const { name, heading } of TUTORIAL_PICTURES) {
   test(`${name} shows the timeline above it`, async ({ page }) => {
     const { root, text } = await openLab(page);
+    await root.locator(".fl-panels [value=change]").click();
     await paste(text, timelineAbove(name));
 
     await expect(root.locator("[data-outcome]").first()).toContainText(heading);

@@ -28,6 +28,7 @@ test("after a change, the editor shows what it shows when it opens with that tex
   const fresh = await context.newPage();
   const [lab, opened] = [page.locator("fencelab-timeline[name=lab]"), fresh.locator("fencelab-timeline[name=lab]")];
   await page.goto("/en/lab/");
+  await lab.locator(".fl-panels [value=change]").click();
   const seed = fixture("seed");
   for (const text of [
     seed,

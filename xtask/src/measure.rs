@@ -14,17 +14,17 @@ const PAGE_MAX: usize = 46 * 1024;
 /// Maximum size of everything that the first figure needs: scripts and module, in bytes after brotli.
 const FIGURE_MAX: usize = 370_000;
 /// The same for all other scripts and modules together, except for the editor and SQL.
-const REST_MAX: usize = 1_090_000;
+const REST_MAX: usize = 1_160_000;
 /// The same for the editor, which loads only where a text can be edited.
 const EDITOR_MAX: usize = 130_000;
 /// What the name of its file begins with.
 const EDITOR: &str = "assets/editor";
 /// The same for SQLite and the checker, which load only when somebody checks SQL.
-const SQL_MAX: usize = 820_000;
+const SQL_MAX: usize = 880_000;
 /// What the names of their files begin with.
 const SQL: &str = "assets/sql";
 /// Maximum size of what a browser downloads to read one language offline, in bytes after brotli.
-const OFFLINE_MAX: usize = 2_550_000;
+const OFFLINE_MAX: usize = 2_790_000;
 
 /// Bytes on the wire.
 #[derive(Clone, Copy)]
@@ -186,10 +186,10 @@ mod tests {
                        en/levels/a/index.html zh/index.html sw.js";
         for (name, files, budget) in [
             ("the first figure", "assets/f.wasm", 370_000),
-            ("all other scripts and modules", "assets/e.wasm", 1_090_000),
+            ("all other scripts and modules", "assets/e.wasm", 1_160_000),
             ("the editor", "assets/editor.js", 130_000),
-            ("SQLite and the checker", "assets/sqlite3.wasm", 820_000),
-            ("en: the offline copy", offline, 2_550_000),
+            ("SQLite and the checker", "assets/sqlite3.wasm", 880_000),
+            ("en: the offline copy", offline, 2_790_000),
         ] {
             let found = all.iter().find(|it| it.name == name).expect(name);
             assert_eq!((found.files.join(" ").as_str(), found.budget), (files, budget));

@@ -125,10 +125,10 @@ export function optional<Value>(value: unknown, argument: string, check: Check<V
   return value === undefined ? undefined : check(value, argument);
 }
 
-/** Lets `read` check the properties of an object. */
-export function object<Value>(value: unknown, argument: string, read: (given: Given) => Value): Value {
+/** Lets `read` check the properties of an object. `example` shows its shape to a caller who has passed something else. */
+export function object<Value>(value: unknown, argument: string, example: string, read: (given: Given) => Value): Value {
   if (typeof value !== "object" || value === null || isArray(value)) {
-    throw mustBe(argument, { zh: "对象", en: "an object" }, value);
+    throw mustBe(argument, { zh: `对象（比如${example}）`, en: `an object, such as ${example}` }, value);
   }
   try {
     return read(value as Given);
@@ -146,7 +146,16 @@ export function only(given: Given, argument: string, known: readonly string[]): 
     const list = known.join(", ");
     throw badArgument(`${argument}.${key}`, {
       zh: `${argument}没有属性\`${key}\`，可用的属性有：${list}`,
-      en: `${argument} has no property \`${key}\`; it has ${list}`,
+      en: `${argument} has no property \`${key}\`; it takes ${list}`,
     });
   }
+}
+
+/** Refuses the arguments of a constructor that has none, because settings there would go unnoticed. */
+export function none(given: readonly unknown[], className: string, instead: string): void {
+  if (given.length === 0) return;
+  throw badArgument("arguments", {
+    zh: `new ${className}()没有参数：请用${instead}设置每一把锁`,
+    en: `new ${className}() takes no arguments: set up each lock with ${instead}`,
+  });
 }

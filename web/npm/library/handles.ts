@@ -59,8 +59,8 @@ export class Handles<Name extends string, Raw extends { free(): void }> {
     const handle = this.#backups.get(backup);
     if (!handle?.raw) {
       throw badArgument("backup", {
-        zh: `backup必须是${this.#name}.backup()的返回值，不能复制，也不能存成JSON`,
-        en: `backup must be what ${this.#name}.backup() returned: it can't be copied or saved as JSON`,
+        zh: `backup必须是${this.#name}.backup()的返回值。它的副本、它的JSON和别的类的备份都不行`,
+        en: `backup must be what ${this.#name}.backup() returned, and not a copy, its JSON, or another class's backup`,
       });
     }
     if (handle.generation !== this.#guard.generation) throw coded("gone", "this backup was lost in an earlier panic");

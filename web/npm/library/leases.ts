@@ -64,6 +64,12 @@ function readLeaseRequest(given: check.Given) {
   }
 
   const isLease = given["holder"] !== undefined;
+  if (!isLease && given["token"] !== undefined) {
+    throw badArgument("request.token", {
+      zh: "只有令牌还不算租约：请传入acquire的整个返回值",
+      en: "a token alone is not a lease: pass the whole answer of acquire",
+    });
+  }
   check.only(given, "request", isLease ? LEASE_KEYS : HOLDER_KEYS);
   return {
     lock: check.name(given["lock"], "request.lock"),
@@ -81,7 +87,12 @@ function askAboutLease(
   request: unknown,
   secondArgument: unknown,
 ): Api.Lease | undefined {
-  const { lock, client, now, token, number } = check.object(request, "request", readLeaseRequest);
+  const { lock, client, now, token, number } = check.object(
+    request,
+    "request",
+    "acquire({ lock, client })",
+    readLeaseRequest,
+  );
   // Ignoring a time there would give an answer for the wrong moment.
   if (secondArgument !== undefined) {
     throw badArgument("request", {
@@ -101,7 +112,8 @@ export function leaseManagerClass(guard: Guard) {
   const handles = new Handles<"LeaseManager", RawLeaseManager>("LeaseManager", guard);
 
   class LeaseManager implements Omit<Api.LeaseManager, typeof Symbol.dispose> {
-    constructor() {
+    constructor(...given: never[]) {
+      check.none(given, "LeaseManager", "define(lock, settings)");
       handles.attach(this, () => new guard.glue.RawLeaseManager());
     }
 
@@ -116,7 +128,12 @@ export function leaseManagerClass(guard: Guard) {
     define(lock: string, settings: Api.LockSettings): void {
       handles.use(this, "define", (raw) => {
         const name = check.name(lock, "lock");
-        const { lease, lockDelay, source, width } = check.object(settings, "settings", readSettings);
+        const { lease, lockDelay, source, width } = check.object(
+          settings,
+          "settings",
+          "{ lease: 10_000 }",
+          readSettings,
+        );
         raw.define(name, lease, lockDelay, source?.kind, source?.from, source?.ahead, width?.bits, width?.atEnd);
       });
     }
@@ -127,7 +144,12 @@ export function leaseManagerClass(guard: Guard) {
 
     acquire(request: Api.AcquireRequest): Api.Acquired {
       return handles.use(this, "acquire", (raw) => {
-        const { lock, client, now, clientClock } = check.object(request, "request", readAcquireRequest);
+        const { lock, client, now, clientClock } = check.object(
+          request,
+          "request",
+          "{ lock, client }",
+          readAcquireRequest,
+        );
         const answer = raw.acquire(lock, client, now, clientClock);
         if (Array.isArray(answer)) {
           const [token, number, grantedAt, expiresAt] = answer;
@@ -155,14 +177,14 @@ export function leaseManagerClass(guard: Guard) {
 
     holder(request: Api.LockRequest): Api.Lease | undefined {
       return handles.use(this, "holder", (raw) => {
-        const { lock, now } = check.object(request, "request", readLockRequest);
+        const { lock, now } = check.object(request, "request", "{ lock }", readLockRequest);
         return raw.holder(lock, now);
       });
     }
 
     expire(request: Api.LockRequest): Api.Lease | undefined {
       return handles.use(this, "expire", (raw) => {
-        const { lock, now } = check.object(request, "request", readLockRequest);
+        const { lock, now } = check.object(request, "request", "{ lock }", readLockRequest);
         return raw.expire(lock, now);
       });
     }

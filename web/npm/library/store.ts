@@ -24,7 +24,7 @@ const WRITE_KEYS = ["row", "token", "value", "operation", "key", "read"];
 const RAISE_KEYS = ["row", "token"];
 
 function checkRead(read: unknown, argument: string) {
-  return check.object(read, argument, (given) => ({
+  return check.object(read, argument, "store.row()", (given) => ({
     version: check.optional(given["version"], `${argument}.version`, check.whole) ?? 0,
     value: check.optional(given["value"], `${argument}.value`, check.string),
   }));
@@ -52,7 +52,7 @@ function readRaise(given: check.Given) {
 }
 
 function checkRows(rows: unknown, argument: string): [row: string, value: string][] {
-  return check.object(rows, argument, (given) => {
+  return check.object(rows, argument, '{ price: "100" }', (given) => {
     if (given instanceof Map) {
       throw badArgument(argument, {
         zh: `${argument}必须是普通对象，不能是Map：请用Object.fromEntries转换`,
@@ -88,7 +88,7 @@ export function fencedStoreClass(guard: Guard) {
     constructor(policy: Api.Policy, options: Api.StoreOptions = {}) {
       handles.attach(this, () => {
         const checked = check.oneOf(policy, "policy", POLICIES);
-        const rows = check.object(options, "options", readStartingRows);
+        const rows = check.object(options, "options", "{ rows }", readStartingRows);
         const raw = new guard.glue.RawFencedStore(checked);
         for (const [row, value] of rows) raw.insert(row, value);
         return raw;
@@ -112,7 +112,12 @@ export function fencedStoreClass(guard: Guard) {
 
     write(request: Api.StoreWrite): Api.Written {
       return handles.use(this, "write", (raw) => {
-        const { value, row, token, operation, key, read } = check.object(request, "request", readWrite);
+        const { value, row, token, operation, key, read } = check.object(
+          request,
+          "request",
+          "{ row, token, value }",
+          readWrite,
+        );
         const text = check.string(value, "request.value");
         const answer = raw.write(row, text, token, operation, key, read?.version, read?.value);
         if (Array.isArray(answer)) return { accepted: true, row: rowOf(text, answer), replayed: false };
@@ -126,7 +131,12 @@ export function fencedStoreClass(guard: Guard) {
 
     check(request: Api.StoreCheck): Api.WouldAccept {
       return handles.use(this, "check", (raw) => {
-        const { row, token, operation, key, read } = check.object(request, "request", readWrite);
+        const { row, token, operation, key, read } = check.object(
+          request,
+          "request",
+          "{ row, token, value }",
+          readWrite,
+        );
         const refusal = raw.check(row, token, operation, key, read?.version, read?.value);
         return refusal ? { accepted: false, ...refusal } : { accepted: true };
       });
@@ -134,7 +144,7 @@ export function fencedStoreClass(guard: Guard) {
 
     raise(request: Api.StoreRaise): Api.Raised {
       return handles.use(this, "raise", (raw) => {
-        const { row, token } = check.object(request, "request", readRaise);
+        const { row, token } = check.object(request, "request", "{ row, token }", readRaise);
         const answer = raw.raise(row, token);
         if (Array.isArray(answer)) return { accepted: true, row: rowOf(raw.value(row), answer) };
         return { accepted: false, ...answer };
@@ -156,7 +166,7 @@ export function fencedStoreClass(guard: Guard) {
     restore(backup: Api.StoreBackup, options: Api.RestoreOptions = {}): void {
       handles.use(this, "restore", (raw) => {
         const copy = handles.findBackup(backup);
-        raw.restore(copy, check.object(options, "options", readKeepWatermarks));
+        raw.restore(copy, check.object(options, "options", "{ keepWatermarks: true }", readKeepWatermarks));
       });
     }
 

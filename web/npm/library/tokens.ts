@@ -17,7 +17,7 @@ const SOURCE_KINDS: Record<Api.TokenSource["kind"], true> = {
 const ENDINGS: Record<Api.TokenWidth["atEnd"], true> = { refuse: true, wrap: true, epoch: true };
 
 export function checkSource(source: unknown, argument: string) {
-  return check.object(source, argument, (given) => {
+  return check.object(source, argument, '{ kind: "per-key", from: 41n }', (given) => {
     check.only(given, argument, ["kind", "from", "ahead"]);
     return {
       kind: check.oneOf(given["kind"], `${argument}.kind`, SOURCE_KINDS),
@@ -28,7 +28,7 @@ export function checkSource(source: unknown, argument: string) {
 }
 
 export function checkWidth(width: unknown, argument: string): Api.TokenWidth {
-  return check.object(width, argument, (given) => {
+  return check.object(width, argument, '{ bits: 8, atEnd: "wrap" }', (given) => {
     check.only(given, argument, ["bits", "atEnd"]);
     return {
       bits: check.whole(given["bits"], `${argument}.bits`, 1, 63),
@@ -41,7 +41,8 @@ export function tokenGeneratorClass(guard: Guard) {
   const handles = new Handles<"TokenGenerator", RawTokenGenerator>("TokenGenerator", guard);
 
   class TokenGenerator implements Omit<Api.TokenGenerator, typeof Symbol.dispose> {
-    constructor() {
+    constructor(...given: never[]) {
+      check.none(given, "TokenGenerator", "setSource(lock, source)");
       handles.attach(this, () => new guard.glue.RawTokenGenerator());
     }
 

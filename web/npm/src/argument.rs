@@ -37,7 +37,7 @@ impl<'a> Properties<'a> {
                 return Err(bad_argument(&properties.path(&key), &|lang| {
                     say!(lang,
                         zh: "{name}没有属性`{key}`，可用的属性有：{known}",
-                        en: "{name} has no property `{key}`; it has {known}")
+                        en: "{name} has no property `{key}`; it takes {known}")
                 }));
             }
         }

@@ -92,6 +92,21 @@ test("an option that does not exist is not overlooked", () => {
   refuses("options.a symbol", () => api.explore("", { [Symbol("s")]: 1 }));
 });
 
+test("a natural slip is refused with its repair", () => {
+  const locks = new LeaseManager();
+  locks.define("L", { lease: 10_000 });
+  const { token } = locks.acquire({ lock: "L", client: "A" });
+  const slips = [
+    ["arguments", () => new LeaseManager({ lease: 1 }), "define(lock, settings)"],
+    ["arguments", () => new TokenGenerator(41n), "setSource(lock, source)"],
+    ["settings", () => locks.define("L", 10_000), "{ lease: 10_000 }"],
+    ["request", () => locks.acquire("L", "A"), "{ lock, client }"],
+    ["request", () => locks.holder("L"), "{ lock }"],
+    ["request.token", () => locks.release({ lock: "L", client: "A", token }), "the whole answer of acquire"],
+  ];
+  for (const [argument, slip, repair] of slips) assert.ok(refuses(argument, slip).includes(repair), repair);
+});
+
 test("a request is an object", () => {
   const store = new FencedStore("any");
   const locks = new LeaseManager();

@@ -202,6 +202,20 @@ async fn only_what_the_story_has_is_shown() {
 }
 
 #[wasm_bindgen_test]
+async fn a_value_has_its_writers_colour_after_a_rejected_write() {
+    let fenced = "lock L  lease 10s\nstore S  accepts token >= seen\n";
+    let block = block(fenced, Vec::new(), Lang::En).await;
+    let colour = |selector| find::<Element>(&block.root, selector).get_attribute("data-colour");
+    block.tap(&LOSE_PRICE).await;
+    block.tap(&["B write"]).await;
+    assert_eq!(colour(".fl-machine-store b"), colour("[aria-label=B]"));
+
+    block.tap(&["B release", "A acquire", "A write"]).await;
+    assert_eq!(colour(".fl-machine-store b"), colour("[aria-label=A]"));
+    assert_ne!(colour("[aria-label=A]"), colour("[aria-label=B]"));
+}
+
+#[wasm_bindgen_test]
 async fn a_story_goes_on_by_hand_after_typing_and_stops_at_a_mistake() {
     let block = block(SCENE, Vec::new(), Lang::Zh).await;
     block.tap(&["text"]).await;

@@ -8,7 +8,7 @@ use super::{
 use crate::ui::list::each;
 use fencelab::{
     ids::{RowId, StoreId, Value},
-    sim::{Event, EventKind, Moment, Place},
+    sim::{Change, Event, EventKind, Moment, Place},
     store::{Policy, Row},
     timeline::ast::Timeline,
     wording,
@@ -95,7 +95,7 @@ fn row_view(view: &MachinesContext, store: StoreId, row: RowId) -> Html {
         <p>
             <span>
                 <span>{ name.unwrap_or_default() }</span>
-                <b data-colour={writer_colour(view, state)}>{ value }</b>
+                <b data-colour={writer_colour(view, store, state)}>{ value }</b>
                 { replaced }
             </span>
             <span>
@@ -115,13 +115,12 @@ fn value_before(
     Moment::after(&view.past[..event.id.index()]).row(store, row).value
 }
 
-fn writer_colour(view: &MachinesContext, row: Row) -> Option<String> {
-    view.past.iter().rev().find_map(|event| match event.kind {
-        EventKind::WriteAccepted { request } if request.write == row.write => {
-            Some(colour_in(view.story.cast(), request.client).to_string())
-        }
-        _ => None,
-    })
+/// The colour of the worker whose write the row holds. After a restore, that isn't the last one.
+fn writer_colour(view: &MachinesContext, store: StoreId, row: Row) -> Option<String> {
+    let is_that_write = |change: &Change| matches!(*change, Change::Row { store: own, state, .. } if own == store && state.write == row.write);
+    let first = view.past.iter().find(|event| event.changes.iter().any(is_that_write))?;
+    let EventKind::WriteAccepted { request } = first.kind else { return None };
+    Some(colour_in(view.story.cast(), request.client).to_string())
 }
 
 /// What the store compares a write with.

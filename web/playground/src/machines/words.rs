@@ -10,6 +10,7 @@ fencelab_lesson::texts! {
         nothing_yet = { zh: "还没有任何操作。点下面的按钮开始，每一步用1秒。", en: "Nothing has happened yet. Tap a button below: each step takes a second." },
         replayed = { zh: "同样的步骤重放一遍：", en: "Your steps, replayed: " },
         time_passes = { zh: "时间过去了，什么也没发生。", en: "Time passes, and nothing happens." },
+        repair_text = { zh: "文本有错误。先把文本改好，才能继续点。", en: "The text has a mistake. Repair it there, and these buttons work again." },
 
         lock_service = { zh: "锁服务", en: "Lock service" },
         free = { zh: "空闲", en: "free" },
@@ -34,7 +35,7 @@ fencelab_lesson::texts! {
         paused_and_sure = { zh: "暂停中，仍认定锁是自己的", en: "is paused, and still sure of its lock" },
         holds = { zh: "持有锁", en: "holds the lock" },
         wrongly_sure = { zh: "以为锁还是自己的，其实不是", en: "thinks it holds the lock, but doesn't" },
-        knows_of_loss = { zh: "知道锁已经不是自己的", en: "knows that it no longer holds the lock" },
+        knows_of_loss = { zh: "知道锁已经不是自己的", en: "knows that its lock is gone" },
         wrongly_doubts = { zh: "以为锁丢了，其实还持有", en: "thinks it has lost the lock, but holds it" },
         working = { zh: "在执行任务", en: "is doing its job" },
         no_lock = { zh: "没有锁", en: "has no lock" },

@@ -1,12 +1,12 @@
 //! The panel "Machines": the three machines at the playhead, whose buttons add steps to the lab's text.
 
-use super::{LabView, action::Action, head};
+use super::{LabView, action::Action};
 use crate::machines::{Machines, MachinesRequest, words::words};
 use yew::prelude::*;
 
 pub(super) fn view(parts: &LabView) -> Html {
     let LabView { model, context, .. } = *parts;
-    let obstacle = (!model.is_current()).then(|| AttrValue::from(head::outcome(model, context).0));
+    let obstacle = (!model.is_current()).then(|| AttrValue::from(words(context.lang).repair_text));
     let on_request = context.act.as_ref().map(|act| {
         act.reform(|request| match request {
             MachinesRequest::Tap(tap) => Action::Tap(tap),

@@ -10,7 +10,7 @@ use crate::{
     ui::{share::use_changes, text_area::text_area, translatable::translatable},
 };
 use fencelab::printable::visible;
-use fencelab_diagram::{controls::text_mistakes, words as diagram_words};
+use fencelab_diagram::controls::text_mistakes;
 use state::{Action, State};
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ pub fn MachinesIsland(props: &FigureProps) -> Html {
 
     let lang = props.lang;
     let title = state.typed.figure().title.as_deref().map(visible);
-    let obstacle = state.broken_text.as_ref().map(|_| diagram_words::words(lang).picture_is_old);
+    let obstacle = state.broken_text.as_ref().map(|_| words(lang).repair_text);
     let editor = state.is_editor_open.then(|| {
         text_area(
             state.text(),
