@@ -54,6 +54,13 @@ function readAcquireRequest(given: check.Given) {
   };
 }
 
+function onlyToken(argument: string): Error {
+  return badArgument(argument, {
+    zh: "只有令牌还不算租约：请传入acquire的整个返回值",
+    en: "a token alone is not a lease: pass the whole answer of acquire",
+  });
+}
+
 /** Reads a lease, or a request that has only a client's name, and so no token and no number. */
 function readLeaseRequest(given: check.Given) {
   if (given["reason"] !== undefined) {
@@ -64,12 +71,7 @@ function readLeaseRequest(given: check.Given) {
   }
 
   const isLease = given["holder"] !== undefined;
-  if (!isLease && given["token"] !== undefined) {
-    throw badArgument("request.token", {
-      zh: "只有令牌还不算租约：请传入acquire的整个返回值",
-      en: "a token alone is not a lease: pass the whole answer of acquire",
-    });
-  }
+  if (!isLease && given["token"] !== undefined) throw onlyToken("request.token");
   check.only(given, "request", isLease ? LEASE_KEYS : HOLDER_KEYS);
   return {
     lock: check.name(given["lock"], "request.lock"),
@@ -87,6 +89,7 @@ function askAboutLease(
   request: unknown,
   secondArgument: unknown,
 ): Api.Lease | undefined {
+  if (typeof request === "bigint") throw onlyToken("request");
   const { lock, client, now, token, number } = check.object(
     request,
     "request",

@@ -102,6 +102,7 @@ test("a natural slip is refused with its repair", () => {
     ["settings", () => locks.define("L", 10_000), "{ lease: 10_000 }"],
     ["request", () => locks.acquire("L", "A"), "{ lock, client }"],
     ["request", () => locks.holder("L"), "{ lock }"],
+    ["request", () => locks.release(token), "the whole answer of acquire"],
     ["request.token", () => locks.release({ lock: "L", client: "A", token }), "the whole answer of acquire"],
   ];
   for (const [argument, slip, repair] of slips) assert.ok(refuses(argument, slip).includes(repair), repair);

@@ -10,7 +10,7 @@ fencelab_lesson::texts! {
         nothing_yet = { zh: "还没有任何操作。点下面的按钮开始，每一步用1秒。", en: "Nothing has happened yet. Tap a button below: each step takes a second." },
         replayed = { zh: "同样的步骤重放一遍：", en: "Your steps, replayed: " },
         time_passes = { zh: "时间过去了，什么也没发生。", en: "Time passes, and nothing happens." },
-        repair_text = { zh: "文本有错误。先把文本改好，才能继续点。", en: "The text has a mistake. Repair it there, and these buttons work again." },
+        repair_text = { zh: "文本有错误。先把文本改好，才能继续点。", en: "The text has a mistake. Repair it to go on." },
 
         lock_service = { zh: "锁服务", en: "Lock service" },
         free = { zh: "空闲", en: "free" },
