@@ -7,7 +7,7 @@ use crate::{
 };
 use std::process::Command;
 
-const VERSION: &str = "0.20.2";
+const VERSION: &str = "0.22.3";
 
 /// Runs all checks. Fails if the advisory database can't be reached.
 pub fn check() -> Outcome {

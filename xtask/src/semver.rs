@@ -6,7 +6,7 @@ use crate::{
     setup,
 };
 
-const VERSION: &str = "0.51.0";
+const VERSION: &str = "0.52.0";
 
 /// The last commit that changed the API on purpose. The changelog has the upgrade step.
 const BASELINE: &str = "bab34b145a0a6fd9d30045099b336457a6892415";
