@@ -107,6 +107,7 @@
 //! [`explore`] has the assumptions that you can choose, and tries every order of a timeline, too.
 
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
+#![cfg_attr(doctest, doc = include_str!("../README.zh.md"))]
 #![cfg_attr(doctest, doc = include_str!("../docs/library.md"))]
 
 mod check;

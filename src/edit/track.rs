@@ -15,7 +15,7 @@ use crate::{
     verdict::Outcome,
 };
 
-/// Where a reader may drag a handle. Every line of a timeline happens as written, so beyond these limits a client
+/// Where a reader may drag a handle. A timeline's clients ignore their answers, so beyond these limits a client
 /// writes before it has asked for the lock, or although it was denied. That has outcomes too, but they mislead.
 ///
 /// ```

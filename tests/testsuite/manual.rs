@@ -81,6 +81,19 @@ fn every_link_leads_to_a_file_and_a_section() {
     assert!(count > 300, "{count} links: are they still found?");
 }
 
+/// Users know their version, and not our commits.
+#[test]
+fn users_pages_name_no_commit() {
+    let is_for_users = |page: &PathBuf| !page.starts_with(root().join("docs/contributing"));
+    for page in pages().into_iter().filter(is_for_users) {
+        for word in prose(&page).split([' ', '\n', '`', ',', '.', '(', ')']) {
+            let is_hash = word.len() >= 7 && word.chars().all(|sign| sign.is_ascii_hexdigit());
+            let is_number = word.chars().all(|sign| sign.is_ascii_digit());
+            assert!(!is_hash || is_number, "{} names the commit {word}", page.display());
+        }
+    }
+}
+
 /// The site shows only the pages in the list.
 #[test]
 fn the_list_has_every_page() {

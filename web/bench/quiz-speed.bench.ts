@@ -1,4 +1,4 @@
-// How long <fencelab-quiz> takes from a block's text to a quiz that works, with the blocks of the package's readme.
+// How long <fencelab-quiz> takes from a block's text to a quiz that works, with the blocks of the manual's page on quiz blocks.
 import { test } from "@playwright/test";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -7,8 +7,8 @@ import { Table } from "./figures";
 const PACKAGE = new URL("../../target/npm/fencelab/", import.meta.url);
 const ROUNDS = 7;
 
-const readme = readFileSync(new URL("README.md", PACKAGE), "utf8");
-const found = (pattern: RegExp): string => pattern.exec(readme)?.[1] ?? "";
+const manual = readFileSync(new URL("../../docs/quiz-blocks.md", import.meta.url), "utf8");
+const found = (pattern: RegExp): string => pattern.exec(manual)?.[1] ?? "";
 const claim = found(/~~~fencelab-quiz\n(.*?)~~~/s);
 const BLOCKS = {
   "a timeline": claim,

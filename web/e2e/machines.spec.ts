@@ -3,13 +3,7 @@ import { expect, type Locator } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
-
-const LOSE_PRICE = ["A acquire", "A pause", "expire", "B acquire", "B write", "A wake", "A write"];
-
-function button(root: Locator, tap: string): Locator {
-  const [name, worker] = tap.split(" ").reverse();
-  return root.locator(worker ? `[aria-label=${worker}] [name=${name}]` : `[name=${name}]`);
-}
+import { button, LOSE_PRICE } from "./machines";
 
 function controls(root: Locator): Locator {
   return root.locator(".fl-machines :is(button, input)");

@@ -1,10 +1,11 @@
-// The pictures of the manual have to show today's product. UPDATE=1 records them again (docs/contributing/testing.md).
+// The pictures of the READMEs and the manual have to show today's product. UPDATE=1 records them again (docs/contributing/testing.md).
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
 import { setInLatinFont, setInOwnFonts } from "./fonts";
-import { Timeline } from "./lesson";
+import { LANGS, Timeline } from "./lesson";
+import { button, LOSE_PRICE } from "./machines";
 import { address, differs } from "./same";
 
 const DOCS = new URL("../../docs/", import.meta.url);
@@ -83,5 +84,36 @@ for (const { name, heading } of TUTORIAL_PICTURES) {
 
     await expect(root.locator("[data-outcome]").first()).toContainText(heading);
     await expectPicture(page, name, root.locator(".fl-svg").first());
+  });
+}
+
+async function openInOwnFonts(page: Page, path: string, lang: string): Promise<void> {
+  await page.goto(`/${lang}/${path}`);
+  await setInOwnFonts(page);
+  if (lang === "en") await setInLatinFont(page);
+}
+
+for (const lang of LANGS) {
+  test(`${lang}: the README shows the three machines as the database rejects A`, async ({ page }) => {
+    await page.setViewportSize({ width: 900, height: 900 });
+    await openInOwnFonts(page, "02-timeline/#by-hand", lang);
+    const parts = page.locator("fencelab-machines[data-awake] .fl-by-hand-parts");
+    await parts.locator("[value='token >= seen']").click();
+    for (const tap of LOSE_PRICE) await button(parts, tap).click();
+
+    await expect(parts.locator(".fl-machine-sentence")).toContainText(/42.*41/);
+    await page.mouse.move(0, 0);
+    await expectPicture(page, `machines-${lang}.png`, parts);
+  });
+
+  test(`${lang}: the README shows a quiz after a wrong answer`, async ({ page }) => {
+    await page.setViewportSize({ width: 700, height: 1200 });
+    await openInOwnFonts(page, "embed/02-timeline/renewed-and-checked/?seed=1", lang);
+    await page.locator("input[value=fresh]").check();
+    await page.locator(".fl-buttons button").first().click();
+
+    await expect(page.locator("[data-outcome]").first()).toHaveAttribute("data-outcome", "overwritten");
+    await page.mouse.move(0, 0);
+    await expectPicture(page, `quiz-${lang}.png`, page.locator(".fl-question"));
   });
 }

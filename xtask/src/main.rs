@@ -5,6 +5,7 @@ mod browser;
 mod bundle;
 mod compress;
 mod deny;
+mod docs;
 mod element;
 mod lighthouse;
 mod lint;

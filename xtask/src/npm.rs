@@ -1,7 +1,7 @@
 //! Puts the npm package together from what wasm-bindgen has made and the hand-written files.
 
 use crate::{
-    element, notices,
+    docs, element, notices,
     run::{Failure, Outcome, Tools, about, npm_program, output, program, root, run, target},
     stamp::sorted,
     wasm::{self, MACHINES, Profile, WHOLE},
@@ -60,6 +60,7 @@ fn package_with(more: Vec<(&str, PathBuf)>, profile: Profile) -> Outcome<PathBuf
     bundle(&package, &drawing)?;
     add_elements(&package, profile)?;
     add_markdown(&package, &drawing, profile)?;
+    docs::write_for_package(&package)?;
     Ok(package)
 }
 

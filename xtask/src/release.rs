@@ -1,9 +1,7 @@
 //! `release`: builds what is published, and tries the command where nothing else is installed.
 
-mod docs;
-
 use crate::{
-    bundle, notices, npm,
+    bundle, docs, notices, npm,
     run::{Failure, Outcome, about, cargo, clear, program, run, target},
     setup,
     site::Site,
@@ -94,7 +92,7 @@ fn command(system: &System) -> Outcome<PathBuf> {
     let files = target().join("release-command");
     clear(&files)?;
     about(&built, std::fs::copy(&built, files.join(program)))?;
-    docs::write(&files)?;
+    docs::write_for_zip(&files)?;
     zip(&files, &system.zip())?;
     Ok(built)
 }

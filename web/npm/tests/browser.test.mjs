@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { imported, launchBrowser, output, project, tool } from "./project.mjs";
-import { folder, folderThatPanics, seed } from "./support.mjs";
+import { folderThatPanics, read, seed } from "./support.mjs";
 
 const { place } = project();
 
@@ -32,8 +32,8 @@ const server = createServer(({ url }, response) => {
   try {
     const body = readFileSync(file);
     const headers = { "content-type": types[extname(file)] };
-    // The readme's example is a whole page with its script in it.
-    if (path !== "/readme.html") headers["content-security-policy"] = policy;
+    // The manual's example is a whole page with its script in it.
+    if (path !== "/manual.html") headers["content-security-policy"] = policy;
     response.writeHead(200, headers).end(body);
   } catch {
     response.writeHead(404).end();
@@ -84,11 +84,11 @@ test("so is an import without a bundler", async () => {
   assert.deepEqual(said, []);
 });
 
-test("the page in the readme prints what it says", async () => {
-  const [, example] = readFileSync(join(folder, "README.md"), "utf8").match(/```html\n(.*?)```/s);
-  write("readme.html", example);
+test("the page in the manual prints what it says", async () => {
+  const [, example] = read("docs/javascript.md").match(/```html\n(.*?)```/s);
+  write("manual.html", example);
   said.length = 0;
-  await tab.goto(`${home}/readme.html`);
+  await tab.goto(`${home}/manual.html`);
   const answers = [...example.matchAll(/\/\/ (.*)$/gm)].map(([, answer]) => answer);
   assert.ok(answers.length > 0);
   assert.deepEqual(said, answers);

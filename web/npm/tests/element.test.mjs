@@ -16,7 +16,7 @@ import {
   showsOutcome,
 } from "./figure.mjs";
 import { imported, launchBrowser, output, project, tool } from "./project.mjs";
-import { read, root } from "./support.mjs";
+import { root } from "./support.mjs";
 
 const { place } = project();
 const SCRIPT = '<script src="node_modules/fencelab/script/element.js"></script>';
@@ -49,19 +49,19 @@ const recordChanges = (tab) =>
     document.addEventListener("change", (event) => changes.push(event.detail));
   });
 
-const inReadme = (language) => read("README.md").split(`\`\`\`${language}\n`)[1].split("```")[0];
+const pageIn = (file) => example("script/element.js", [file]);
 
 test("the README's Playwright lines pass on its page", async (context) => {
-  const { tab } = await open(context, inReadme("html"));
+  const { tab } = await open(context, pageIn("README.md"));
   const file = join(place, "readme-lines.mjs");
-  writeFileSync(file, `export default async (page, expect) => {\n${inReadme("js")}};\n`);
+  writeFileSync(file, `export default async (page, expect) => {\n${example("page.locator", ["README.md"])}};\n`);
   const { default: lines } = await import(pathToFileURL(file).href);
   await lines(tab, (await imported("@playwright/test")).default.expect);
 });
 
-test("the pages of the readmes can be dragged, and load only the script", async (context) => {
-  for (const html of [example("script/element.js"), inReadme("html")]) {
-    const { figure, requests } = await open(context, html);
+test("the pages of the readmes and the manual can be dragged, and load only the script", async (context) => {
+  for (const file of ["README.md", "web/npm/package/README.md", "docs/figure-element.md"]) {
+    const { figure, requests } = await open(context, pageIn(file));
     await shortenPause(figure);
     assert.deepEqual(requests, ["page.html", "element.js"]);
     assert.deepEqual(await figure.getByRole("button").allTextContents(), ["Play", "Step", "Reset"]);
@@ -336,7 +336,7 @@ test("a strict policy only has to allow WebAssembly, and the element says so", a
   assert.match(errors.splice(0).join(), /WebAssembly/);
 });
 
-test("it takes the page's font, and the colours of the readme's style sheet", async (context) => {
+test("it takes the page's font, and the colours of the manual's style sheet", async (context) => {
   const { tab, figure } = await open(context, `${SCRIPT}<style>${example("--fencelab-harm")}</style>${element()}`);
   await showsOutcome(figure, "overwritten");
   const styleOf = (selector, name) =>

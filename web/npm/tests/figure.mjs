@@ -1,16 +1,15 @@
 // What the tests of <fencelab-timeline> share.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { folder } from "./support.mjs";
+import { read } from "./support.mjs";
 
-const readme = readFileSync(join(folder, "README.md"), "utf8");
+const REFERENCE = ["docs/figure-element.md", "docs/markdown.md", "docs/quiz-blocks.md"];
 
-/** The readme's code block that contains this text. */
-export const example = (text) => {
-  const blocks = [...readme.matchAll(/^(`{3,})\w+\n(.*?)^\1$/gms)].map(([, , block]) => block);
+/** The first code block of these pages that contains this text. */
+export const example = (text, pages = REFERENCE) => {
+  const markdown = pages.map((page) => read(page)).join("\n");
+  const blocks = [...markdown.matchAll(/^(`{3,})\w+\n(.*?)^\1$/gms)].map(([, , block]) => block);
   const found = blocks.find((block) => block.includes(text));
-  assert.ok(found, `the readme has no example with ${text}`);
+  assert.ok(found, `${pages} has no example with ${text}`);
   return found;
 };
 

@@ -1,4 +1,4 @@
-// The readme's examples of both elements in real projects. They download their tools, so only
+// The manual's examples of both elements in real projects. They download their tools, so only
 // `cargo xtask release try frameworks` runs them.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";

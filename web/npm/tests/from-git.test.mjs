@@ -36,7 +36,7 @@ test("it has the paths and the readme of the tarball", () => {
   );
   const [fromGit, fromTarball] = [user, place].map((folder) => join(folder, "node_modules/fencelab"));
   assert.deepEqual(filesIn(fromGit), filesIn(fromTarball));
-  assert.equal(readFileSync(join(fromGit, "README.md"), "utf8"), read("web/npm/package/README.md"));
+  assert.equal(readFileSync(join(fromGit, "README.md"), "utf8"), readFileSync(join(fromTarball, "README.md"), "utf8"));
   writeFileSync(join(user, "installed.mjs"), read("web/npm/tests/installed.mjs"));
   assert.match(output("node", ["installed.mjs"], user), /works/);
 });

@@ -1,6 +1,6 @@
 // The package as its users get it: packed, installed, imported or required by name, with its types.
 import assert from "node:assert/strict";
-import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { output, project, tool } from "./project.mjs";
@@ -30,10 +30,13 @@ test("Node imports and requires it by name", () => {
   assert.equal(runs("main.cjs", requires + uses), "late-refused 42n\n<svg\n");
 });
 
-const examples = [...file("README.md").matchAll(/```js\n(.*?)```/gs)].map(([, example]) => example);
+const pages = [read("README.md"), read("README.zh.md"), file("README.md"), file("manual/docs/javascript.md")];
+const blocks = [...pages.join("\n").matchAll(/```js\n(.*?)```/gs)].map(([, block]) => block);
+// element.test.mjs runs the README's lines for Playwright.
+const examples = blocks.filter((block) => /(from |require\()"fencelab/.test(block));
 
 for (const [number, example] of examples.entries()) {
-  test(`example ${number + 1} of the readme prints what it says`, () => {
+  test(`example ${number + 1} of the readmes and the reference prints what it says`, () => {
     const printed = runs(example.includes("require(") ? "readme.cjs" : "readme.mjs", example);
     const said = [...example.matchAll(/^(?:console\.log.*;)? *\/\/ (.*)$/gm)].map(([, it]) => it);
     const answers = said.filter((it) => !/^[A-Z]/.test(it));
@@ -46,7 +49,7 @@ for (const [number, example] of examples.entries()) {
   });
 }
 
-test("the readme's examples that import it pass `tsc --strict`", () => {
+test("the examples that import it pass `tsc --strict`", () => {
   const files = examples.filter((it) => it.startsWith("import ")).map((example, number) => {
     writeFileSync(join(place, `readme-${number}.mts`), example);
     return `readme-${number}.mts`;
@@ -56,14 +59,20 @@ test("the readme's examples that import it pass `tsc --strict`", () => {
   output(tool("web/e2e", "tsc"), ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", ...node, ...files], place);
 });
 
-test("the readme's function loses a visit under fast-check unless it raises first", () => {
-  const [, example] = file("README.md").match(/```ts\n(.*?)```/s);
+test("the reference's function loses a visit under fast-check unless it raises first", () => {
+  const [, example] = read("docs/javascript.md").match(/```ts\n(.*?)```/s);
   writeFileSync(join(place, "visits.mts"), example);
   symlinkSync(join(root, "web/e2e/node_modules/fast-check"), join(place, "node_modules/fast-check"));
   const options = ["--strict", "--module", "nodenext", "--target", "es2022", "--types", ""];
   output(tool("web/e2e", "tsc"), [...options, "visits.mts"], place);
   assert.equal(output("node", ["visits.mjs"], place), "true\nfalse\n");
   assert.match(example, /\/\/ true\n.*\/\/ false\n$/);
+});
+
+test("the readme's links lead to files of the installed package", () => {
+  const links = [...file("README.md").matchAll(/\]\(([^)#]+)/g)].map(([, link]) => link);
+  assert.ok(links.length > 5);
+  for (const link of links) assert.ok(link.startsWith("manual/") && existsSync(join(place, "node_modules/fencelab", link)), link);
 });
 
 test("its types need nothing that a project may not have, and no `skipLibCheck`", () => {

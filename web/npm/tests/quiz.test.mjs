@@ -91,7 +91,7 @@ test("its types have the element, its events and its properties", () => {
   output(tool("web/e2e", "tsc"), ["--noEmit", "--strict", "--types", "", "--module", "nodenext", ...files], place);
 });
 
-test("the readme's Playwright test passes on the readme's page", () => {
+test("the manual's Playwright test passes on the manual's page", () => {
   writeFileSync(join(place, "quiz.html"), example('<fencelab-quiz id="week7"'));
   writeFileSync(join(place, "quiz.spec.mjs"), example("// quiz.spec.mjs"));
   writeFileSync(
@@ -230,7 +230,7 @@ test("a restored answer shows and scores by the key that's there, and only for i
   }
 });
 
-test("on the readme's page, a second tab doesn't replace a wrong first answer", async (context) => {
+test("on the manual's page, a second tab doesn't replace a wrong first answer", async (context) => {
   const reader = await browser.newContext();
   context.after(() => reader.close());
   const html = example('<fencelab-quiz id="week7"');

@@ -1,6 +1,6 @@
 //! What a block's Markdown means, however it's typed.
 
-use super::{assert_mistake, changed, claim, claim_with, question, read, readme, told};
+use super::{assert_mistake, changed, claim, claim_with, manual_quiz, question, read, told};
 use crate::{course_beliefs, page::code_blocks};
 use fencelab::wording::Lang;
 use fencelab_lesson::{Passage, question::Answer};
@@ -10,7 +10,7 @@ const CHOICE: &str = "Who tells the holder?\n\n- [ ] The lock service\n- [x] Nob
 
 #[test]
 fn each_part_finds_its_field() {
-    let read = question(&readme()[0]);
+    let read = question(&manual_quiz()[0]);
     assert_eq!(read.id, "q1");
     assert_eq!(read.stem, "A's lock lasts 10 s, and a process can be paused.");
     assert_eq!(read.explain, "Only the database can check at the moment of writing.");
@@ -20,14 +20,14 @@ fn each_part_finds_its_field() {
     assert!(read.is_solved_by(&Answer::Chosen("b".to_owned())));
     assert!(course_beliefs(&[read], Lang::En)["renew-first"].belief.contains("renewed"));
 
-    let claim = claim(&readme()[0]);
+    let claim = claim(&manual_quiz()[0]);
     assert_eq!(claim.code, "if lock.renew():\n    save(price)");
     assert!(claim.says.starts_with("We've just renewed"));
 }
 
 #[test]
 fn what_people_type_reads_like_the_clean_block() {
-    let clean = question(&readme()[0]);
+    let clean = question(&manual_quiz()[0]);
     let says = "We've just renewed, so this never overwrites the next holder's price.";
     let quoted = format!("“{says}”");
     for changes in [
@@ -133,7 +133,7 @@ fn each_question_reports_its_own_mistake() {
 
 #[test]
 fn a_claim_without_a_proof_is_a_plain_question_with_a_warning() {
-    let text = readme()[0].split("```timeline").next().map(str::to_owned).expect("its start");
+    let text = manual_quiz()[0].split("```timeline").next().map(str::to_owned).expect("its start");
     let block = read(&text).expect("no mistakes");
     assert!(told(&block.warnings).starts_with("8: this claim has no proof"));
     assert_eq!(block.questions[0].question.choices()[0].text, "Yes. A has ten fresh seconds.");
@@ -198,7 +198,7 @@ proptest! {
     fn a_damaged_block_is_read_or_refused_in_one_of_its_lines(
         edits in prop::collection::vec((any::<prop::sample::Index>(), 0..4_usize, "[-*>#`{}\\[\\]<!=|x对。｛＞ \n\t]{0,4}"), 1..6),
     ) {
-        let mut signs: Vec<char> = readme().join("\n").chars().collect();
+        let mut signs: Vec<char> = manual_quiz().join("\n").chars().collect();
         for (place, removed, added) in edits {
             let start = place.index(signs.len());
             signs.splice(start..signs.len().min(start + removed), added.chars());

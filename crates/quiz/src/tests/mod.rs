@@ -1,4 +1,4 @@
-//! Tests of blocks, most of which change the example of the npm package's readme.
+//! Tests of blocks, most of which change the example of `docs/quiz-blocks.md`.
 
 mod format;
 mod kinds;
@@ -12,9 +12,9 @@ fn read(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
     crate::read(text, Lang::En)
 }
 
-/// The readme's quiz, and the lines that add its fix.
-fn readme() -> [String; 2] {
-    let examples = code_blocks(include_str!("../../../../web/npm/package/README.md"));
+/// The manual's quiz, and the lines that add its fix.
+fn manual_quiz() -> [String; 2] {
+    let examples = code_blocks(include_str!("../../../../docs/quiz-blocks.md"));
     let with = |words| &examples.iter().find(|block| block.text.contains(words)).expect(words).text;
     [code_blocks(with("~~~fencelab-quiz")).remove(0).text, with("```diff").clone()]
 }
@@ -28,7 +28,7 @@ fn changed(text: &str, changes: &[(&str, &str)]) -> String {
 }
 
 fn claim_with(changes: &[(&str, &str)]) -> String {
-    changed(&readme()[0], changes)
+    changed(&manual_quiz()[0], changes)
 }
 
 fn question(text: &str) -> Question<String> {

@@ -1,6 +1,6 @@
 //! Where a block names a refusal, its pictures, and its limits. The rules have their table in tests/cases/proofs.toml.
 
-use super::{assert_mistake, changed, claim, claim_with, read, readme, told};
+use super::{assert_mistake, changed, claim, claim_with, manual_quiz, read, told};
 use crate::page::code_blocks;
 use fencelab_lesson::holds;
 
@@ -67,8 +67,8 @@ fn a_property_is_denied_beside_the_goals() {
 
 #[test]
 fn the_picture_shows_the_harm() {
-    let written = code_blocks(&readme()[0]).remove(1).text;
-    assert_eq!(picture(&readme()[0]), written);
+    let written = code_blocks(&manual_quiz()[0]).remove(1).text;
+    assert_eq!(picture(&manual_quiz()[0]), written);
     assert_eq!(holds(&picture(&claim_with(&[("pause 15s", "pause 1s")])), LOST), Ok(true));
     assert_eq!(
         holds(&picture(&about("program", &format!("{COUNTER}{GOAL}"))), "expect Count = \"1\""),
@@ -84,8 +84,10 @@ fn the_picture_shows_the_harm() {
 
 #[test]
 fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
-    let text =
-        changed(&readme().join("\n"), &[("B's price.\n", "B's price.\n\nOne write a grant.\n")]);
+    let text = changed(
+        &manual_quiz().join("\n"),
+        &[("B's price.\n", "B's price.\n\nOne write a grant.\n")],
+    );
     let fix = claim(&text).fix.expect("a fix");
     let added = "+    save(price, lock.number)  # grows with each holder. 0 rows: stop\n";
     assert_eq!(fix.patch, format!(" if lock.renew():\n-    save(price)\n{added}"));
@@ -93,7 +95,7 @@ fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
         [fix.promise, fix.limit],
         ["A still wakes up and writes, but never over B's price.", "One write a grant."]
     );
-    assert_eq!(fix.picture.expect("a picture"), code_blocks(&readme()[1]).remove(1).text);
+    assert_eq!(fix.picture.expect("a picture"), code_blocks(&manual_quiz()[1]).remove(1).text);
 
     for (piece, by) in
         [(" if lock", "if lock"), ("```diff\n", "```diff\n--- a/x\n+++ b/x\n@@ -1 +1 @@\n")]
@@ -104,7 +106,7 @@ fn a_fix_has_its_patch_its_promise_and_the_same_accident() {
 
 #[test]
 fn a_fix_shows_a_late_write_although_its_proof_has_none() {
-    let lucky = changed(&readme().join("\n"), &[("pause 15s", "pause 1s")]);
+    let lucky = changed(&manual_quiz().join("\n"), &[("pause 15s", "pause 1s")]);
     let atomic = with_fix(
         &about("program", &format!("{COUNTER}{GOAL}")),
         "program",
@@ -121,7 +123,7 @@ fn a_fix_shows_a_late_write_although_its_proof_has_none() {
 
 #[test]
 fn a_fix_that_fails_or_is_incomplete_is_a_mistake() {
-    let whole = readme().join("\n");
+    let whole = manual_quiz().join("\n");
     for (piece, by, place, words) in [
         ("token > seen", "any", "timeline fix", "isn't enough"),
         ("timeline fix", "timeline fix property=oversold", "timeline fix", "holds without the fix"),

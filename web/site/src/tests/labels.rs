@@ -163,7 +163,7 @@ fn no_line_crosses_a_label_of_the_course() {
 fn no_line_crosses_a_label_after_an_answer_in_the_manual() {
     let pages = [
         include_str!("../../../../docs/embedding.md"),
-        include_str!("../../../npm/package/README.md"),
+        include_str!("../../../../docs/quiz-blocks.md"),
     ];
     let blocks = pages.iter().flat_map(|page| page.split("\n~~~fencelab-quiz\n").skip(1));
 

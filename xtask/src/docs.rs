@@ -1,21 +1,37 @@
-//! The README of the command's zip, and everything that its links lead to.
+//! Copies a readme and everything that its links lead to, for the command's zip and the npm package.
 
-use crate::run::{Failure, Outcome, about, root};
+use crate::run::{Failure, Outcome, about, clear, root};
 use std::{
     collections::BTreeSet,
     fs,
     path::{Path, PathBuf},
 };
 
-/// Its links start at the root of the repository.
-const README: &str = include_str!("readme.md");
+/// The zip's README, whose links start at the root of the repository.
+const ZIP_README: &str = include_str!("release/readme.md");
 
-/// Writes the README into a folder, and each linked file at its path in the repository. A link to a folder of source code
+const PACKAGE_README: &str = "web/npm/package/README.md";
+
+pub fn write_for_zip(out: &Path) -> Outcome {
+    write(out, "README.md", ZIP_README)
+}
+
+/// Writes the package's readme, and the pages that it links to into `manual/`.
+pub fn write_for_package(package: &Path) -> Outcome {
+    let source = root().join(PACKAGE_README);
+    let readme = about(&source, fs::read_to_string(&source))?;
+    let manual = package.join("manual");
+    clear(&manual)?;
+    write(&manual, PACKAGE_README, &readme)?;
+    put(&package.join("README.md"), readme.replace("](../../../", "](manual/").as_bytes())
+}
+
+/// Writes a readme and each linked file into a folder, at their paths in the repository. A link to a folder of source code
 /// becomes plain text.
-pub fn write(out: &Path) -> Outcome {
+fn write(out: &Path, path: &str, readme: &str) -> Outcome {
     let root = about(&root(), root().canonicalize())?;
-    let mut pages = vec![(PathBuf::from("README.md"), README.to_owned())];
-    let mut seen = BTreeSet::from([PathBuf::from("README.md")]);
+    let mut pages = vec![(PathBuf::from(path), readme.to_owned())];
+    let mut seen = BTreeSet::from([PathBuf::from(path)]);
     while let Some((page, original)) = pages.pop() {
         let mut text = original.clone();
         for link in relative_links(&original) {
@@ -86,7 +102,7 @@ fn relative_link(paragraph: &str, middle: usize) -> Option<Link<'_>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::run::{clear, target};
+    use crate::run::target;
 
     #[test]
     fn links_are_found_in_prose_only() {
@@ -99,7 +115,7 @@ mod tests {
     fn no_link_in_the_zip_is_dead() {
         let out = target().join("tmp/zip-docs");
         clear(&out).expect("the folder can be made");
-        write(&out).expect("the docs can be written");
+        write_for_zip(&out).expect("the docs can be written");
         let mut links = 0;
         let mut paths = vec![out.clone()];
         while let Some(path) = paths.pop() {
