@@ -102,6 +102,8 @@ for (const lang of LANGS) {
     for (const tap of LOSE_PRICE) await button(parts, tap).click();
 
     await expect(parts.locator(".fl-machine-sentence")).toContainText(/42.*41/);
+    // The picture's margin would cut through the list of tasks.
+    await page.locator(".fl-tasks").evaluate((tasks) => tasks.style.setProperty("visibility", "hidden"));
     await page.mouse.move(0, 0);
     await expectPicture(page, `machines-${lang}.png`, parts);
   });
@@ -114,6 +116,6 @@ for (const lang of LANGS) {
 
     await expect(page.locator("[data-outcome]").first()).toHaveAttribute("data-outcome", "overwritten");
     await page.mouse.move(0, 0);
-    await expectPicture(page, `quiz-${lang}.png`, page.locator(".fl-question"));
+    await expectPicture(page, `quiz-${lang}.png`, page.locator(".fl-quiz"));
   });
 }
