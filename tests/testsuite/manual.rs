@@ -81,6 +81,16 @@ fn every_link_leads_to_a_file_and_a_section() {
     assert!(count > 300, "{count} links: are they still found?");
 }
 
+/// The tests run the statements of `docs/sql.md` on real servers.
+#[test]
+fn the_readmes_show_a_statement_that_is_run() {
+    for readme in [include_str!("../../README.md"), include_str!("../../README.zh.md")] {
+        let (_, block) = readme.split_once("```sql\n").expect("it shows the fix");
+        let (statement, _) = block.split_once(';').expect("the statement ends");
+        assert!(include_str!("../../docs/sql.md").contains(&format!("```sql\n{statement};\n```")));
+    }
+}
+
 /// Users know their version, and not our commits.
 #[test]
 fn users_pages_name_no_commit() {
