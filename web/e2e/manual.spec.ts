@@ -52,7 +52,7 @@ test("a Chinese reader on a phone gets from the menu to a live figure and quiz",
   expect(keys.filter((key) => key.includes(":card:"))).toEqual([]);
 });
 
-test("the search finds the manual below the course's own hits, and works without it", async ({ page }) => {
+test("the search finds the manual, and for the subject the course first", async ({ page }) => {
   const found = page.locator(".found a");
   await page.goto("/zh/search/");
   for (const [query, path] of [
@@ -69,10 +69,6 @@ test("the search finds the manual below the course's own hits, and works without
   await expect(found.first()).toHaveText(/The library/);
 
   await page.goto("/en/search/?q=watchdog");
-  await expect(found.last()).toHaveText(/^Manual · /);
+  await expect(found.filter({ hasText: /^Manual · / }).first()).toBeVisible();
   await expect(found.first()).toHaveAttribute("href", "../glossary/#watchdog");
-
-  await page.route("**/manual/search.json", (route) => route.abort());
-  await page.goto("/en/search/?q=Playwright");
-  await expect(page.getByRole("status")).toHaveText("Nothing found. Try other words.");
 });

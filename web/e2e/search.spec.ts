@@ -1,5 +1,5 @@
 // What people type who have never heard of fencing, and the page that has to come first.
-import { expect } from "@playwright/test";
+import { type APIRequestContext, expect } from "@playwright/test";
 import { type Entry, Index } from "../loader/search/search-rank";
 import { test } from "./fixtures";
 import { LANGS, resize } from "./lesson";
@@ -27,6 +27,10 @@ const QUERIES = {
     "lab/": ["演练场"],
     "lab/sql/": ["NOWAIT", "悲观锁"],
     "questions/job-table/": ["SKIP LOCKED", "重复领取", "任务表"],
+    "../en/manual/install/": ["安装", "如何安装Fencelab"],
+    "../en/manual/embedding/": ["嵌入", "把图嵌入我的博客"],
+    "../en/manual/homework/": ["批改学生作业"],
+    "../en/manual/browsers/": ["支持哪些浏览器"],
   },
   en: {
     "questions/unlock/": ["tryLock", "I deleted another client's lock", "reentrant"],
@@ -57,12 +61,52 @@ const QUERIES = {
     "lab/": ["playground"],
     "lab/sql/": ["NOWAIT", "pessimistic"],
     "questions/job-table/": ["SKIP LOCKED", "two workers claimed the same job", "reaper"],
+    "../en/manual/install/": ["install", "how do I install fencelab"],
+    "../en/manual/embedding/": ["embed a figure in my blog"],
+    "../en/manual/homework/": ["mark my students' homework"],
+    "../en/manual/browsers/": ["which browsers are supported"],
   },
 };
 
+// The course's own accident, which any of these pages tells.
+const ACCIDENT_PAGES = ["", "01-two-executors/", "02-timeline/"];
+const ACCIDENT = {
+  zh: ["旧数据覆盖了新数据", "新值被老值冲掉了", "数据被覆盖"],
+  en: [
+    "old data overwrote new data",
+    "newer data got overwritten with stale data",
+    "outdated worker clobbered fresh results",
+  ],
+};
+
+// The manual has headings with nearly these words.
+const ABOUT_SUBJECT = {
+  zh: ["令牌从哪来", "存储拒绝写入", "栅栏令牌"],
+  en: ["where do tokens come from", "lock service fails", "stale write"],
+};
+
+async function entriesAt(request: APIRequestContext, folder: string): Promise<Entry[]> {
+  const answer = await request.get(`/${folder}/search.json`);
+  return (await answer.json()) as Entry[];
+}
+
+async function indexOf(request: APIRequestContext, lang: string): Promise<Index> {
+  const index = new Index();
+  index.add(await entriesAt(request, `${lang}/search`));
+  index.add(await entriesAt(request, "en/manual"));
+  return index;
+}
+
 for (const lang of LANGS) {
+  test(`${lang}: a learner's questions find the course first`, async ({ request }) => {
+    const index = await indexOf(request, lang);
+    const firstPage = (query: string): string | undefined => index.find(query)[0]?.path.split("#")[0];
+    for (const query of ACCIDENT[lang]) expect.soft(ACCIDENT_PAGES, query).toContain(firstPage(query));
+    for (const query of ABOUT_SUBJECT[lang]) expect.soft(firstPage(query), query).not.toContain("manual/");
+  });
+
   test(`${lang}: words, slang and sentences find their page first`, async ({ request }) => {
-    const index = new Index((await (await request.get(`/${lang}/search/search.json`)).json()) as Entry[]);
+    const index = await indexOf(request, lang);
     const wanted = Object.entries(QUERIES[lang]).flatMap(([path, all]) => all.map((query) => ({ query, path })));
     expect(wanted.map(({ query }) => ({ query, path: index.find(query)[0]?.path.split("#")[0] }))).toEqual(wanted);
     expect(index.find("Redisson")).not.toEqual([]);
@@ -72,8 +116,8 @@ for (const lang of LANGS) {
   test(`${lang}: each term of the glossary finds the section that explains it among the first three`, async ({
     request,
   }) => {
-    const entries = (await (await request.get(`/${lang}/search/search.json`)).json()) as Entry[];
-    const index = new Index(entries);
+    const entries = await entriesAt(request, `${lang}/search`);
+    const index = await indexOf(request, lang);
     const terms = entries.filter(({ path }) => path.startsWith("glossary/#")).map(({ title }) => title);
     expect(terms).toEqual(expect.arrayContaining(lang === "zh" ? ["看门狗", "续期"] : ["watchdog", "renewal"]));
     for (const term of terms) {
@@ -128,4 +172,39 @@ test("the questions' page searches, and loads the index only then", async ({ pag
   await expect(page).toHaveURL(/\/en\/questions\/job-table\//);
   await page.goBack();
   await expect(field).toHaveValue("SKIP LOCKED");
+});
+
+test("when an index doesn't come, the search says so, and tries again", async ({ page }) => {
+  let broken = ["/en/search/search.json", "/en/manual/search.json"];
+  await page.route("**/search.json", (route) => {
+    const { pathname } = new URL(route.request().url());
+    return broken.includes(pathname) ? route.fulfill({ status: 503 }) : route.continue();
+  });
+  const status = page.getByRole("status");
+  const retry = page.getByRole("button", { name: "Try again" });
+  await page.goto("/en/search/?q=watchdog");
+  await expect(status).toHaveText("The search index couldn't be loaded.");
+
+  broken = ["/en/manual/search.json"];
+  await retry.press("Enter");
+  await expect(status).toContainText("only the course was searched");
+  await expect(status).toBeFocused();
+  await expect(page.locator(".found a").first()).toHaveAttribute("href", "../glossary/#watchdog");
+
+  // Typing is enough.
+  broken = [];
+  await page.getByRole("searchbox").fill("install");
+  await expect(page.locator(".found a").first()).toHaveAttribute("href", /manual\/install\//);
+  await expect(retry).toBeHidden();
+});
+
+test("when the search's script doesn't come, the page says so, and tries again", async ({ page }) => {
+  let isBroken = true;
+  await page.route("**/assets/search-*.js", (route) => (isBroken ? route.abort() : route.continue()));
+  await page.goto("/en/search/?q=watchdog");
+  await expect(page.getByRole("status")).toContainText("couldn't be loaded");
+
+  isBroken = false;
+  await page.getByRole("button", { name: "Try again" }).click();
+  await expect(page.locator(".found a").first()).toBeVisible();
 });

@@ -1,7 +1,7 @@
 // Ranks the sections of the site for a word or a whole sentence. As in BM25, rare terms count most, and no section needs
-// to have them all.
+// to have them all. The course and the manual share one ranking.
 
-import { FILLERS, SYNONYMS } from "./search-words";
+import { HAN, termsOf } from "./search-terms";
 
 export interface Entry {
   title: string;
@@ -23,43 +23,15 @@ const SHARE_MIN = 1 / 3;
 // Nearly every section says "lock", so a result needs this share of the best one's score.
 const SCORE_MIN = 1 / 4;
 
+// The manual uses the course's words too, so it comes first only where it fits clearly better. Its scores count this much.
+const MANUAL_PAGE = 0.8;
+// Otherwise one of its many short headings would beat the page that is about the word.
+const MANUAL_SECTION = 0.5;
+// A further factor for a query with a term of the glossary, which is probably a learner's.
+const MANUAL_ON_SUBJECT = 0.75;
+
 // A name such as `leases.acquire` or `--deny` is made of common words, so its exact places come first.
 const NAME_IN_CODE = /\w[._]\w|--\w/;
-
-const HAN = /\p{sc=Han}/u;
-
-function stem(word: string): string {
-  const single = word.replace(/(..)ie[sd]$/, "$1y").replace(/(..[^s])s$/, "$1");
-  return single.replace(/(...)(ing|ed|e)$/, "$1").replace(/(..)([a-z])\2$/, "$1$2");
-}
-
-// Stems and runs of Chinese characters, with spaces between them.
-function plain(text: string): string {
-  const apart = text
-    .normalize("NFKC")
-    .toLowerCase()
-    .replace(/\p{sc=Han}+/gu, " $& ");
-  return (apart.match(/[\p{L}\p{N}]+/gu) ?? []).map(stem).join(" ");
-}
-
-const MEANINGS = new Map([
-  ...FILLERS.map((word) => [plain(word), ""] as const),
-  ...SYNONYMS.flatMap((words) =>
-    words.map((word) => [plain(word), plain(words[0] ?? "").replaceAll(" ", "")] as const),
-  ),
-]);
-const LONGEST_FIRST = [...MEANINGS.keys()].sort((one, other) => other.length - one.length);
-const KNOWN = new RegExp(LONGEST_FIRST.map((word) => (HAN.test(word) ? word : `\\b${word}\\b`)).join("|"), "g");
-
-// Chinese has no spaces, so what's left between known words is taken two characters at a time.
-function termsOf(text: string): string[] {
-  const words = plain(text)
-    .replace(KNOWN, (word) => ` ${MEANINGS.get(word)} `)
-    .split(" ")
-    .filter(Boolean);
-  const pairs = (word: string): string[] => Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2));
-  return words.flatMap((word) => (word.length > 2 && HAN.test(word) ? pairs(word) : [word]));
-}
 
 const sum = (numbers: number[]): number => numbers.reduce((all, it) => all + it, 0);
 
@@ -72,18 +44,37 @@ function count(term: string, terms: string[]): number {
   return whole || (terms.some(isPart) ? PARTLY : 0);
 }
 
-export class Index {
-  readonly #sections: { entry: Entry; title: string[]; also: string[]; text: string[] }[];
-  readonly #usualLength: number;
+interface Section {
+  entry: Entry;
+  title: string[];
+  also: string[];
+  text: string[];
+}
 
-  constructor(entries: readonly Entry[]) {
-    this.#sections = entries.map((entry) => ({
-      entry,
-      title: termsOf(entry.title),
-      also: termsOf(entry.also),
-      text: termsOf(entry.text),
-    }));
-    this.#usualLength = sum(this.#sections.map(({ text }) => text.length)) / entries.length || 1;
+function weightOf({ within, path }: Entry, isAboutSubject: boolean): number {
+  if (within === undefined) return 1;
+  const weight = path.includes("#") ? MANUAL_SECTION : MANUAL_PAGE;
+  return isAboutSubject ? weight * MANUAL_ON_SUBJECT : weight;
+}
+
+export class Index {
+  readonly #sections: Section[] = [];
+  // The terms of each word of the glossary.
+  readonly #glossary: string[][] = [];
+  #usualLength = 1;
+
+  // The course and the manual are in two files, and the course can be searched before the manual has arrived.
+  add(entries: readonly Entry[]): void {
+    for (const entry of entries) {
+      this.#sections.push({
+        entry,
+        title: termsOf(entry.title),
+        also: termsOf(entry.also),
+        text: termsOf(entry.text),
+      });
+      for (const word of entry.explains ?? []) this.#glossary.push(termsOf(word));
+    }
+    this.#usualLength = sum(this.#sections.map(({ text }) => text.length)) / this.#sections.length || 1;
   }
 
   // The best come first. For a term of the glossary, the lesson that explains it is at least second: counting words
@@ -99,37 +90,36 @@ export class Index {
 
   #ranked(query: string): Entry[] {
     const terms = [...new Set(termsOf(query))];
-    const rows = this.#sections.map(({ entry, title, also, text }) => {
-      const isTitle = title.join() === terms.join();
-      const worths = terms.map((term) => {
-        const [inTitle, inAlso, inText] = [
-          Math.min(count(term, title), 1),
-          Math.min(count(term, also), 1),
-          count(term, text),
-        ];
-        // A title that says little else is about this term, and so is a page that asks to be found by it.
-        const focus = isTitle ? IN_TITLE : inTitle / (title.length + 1) + inAlso / 2;
-        return IN_TITLE * Math.max(inTitle, inAlso) + focus + inText / (inText + 1 + text.length / this.#usualLength);
-      });
-      return { entry, worths };
-    });
+    const rows = this.#sections.map((section) => ({ section, worths: this.#worths(section, terms) }));
     const places = terms.map((_, at) => rows.filter(({ worths }) => worths[at]).length);
     // Pairs of characters overlap, and many of them are no words.
     const weights = terms.map((term, at) => Math.log(1 + rows.length / (places[at] || 1)) * (HAN.test(term) ? 0.6 : 1));
     const asked = terms.filter((term, at) => places[at] || !HAN.test(term)).length;
-    const rated = rows.map(({ entry, worths }) => {
+    const isAboutSubject = this.#glossary.some((word) => word.every((term) => terms.includes(term)));
+    const rated = rows.map(({ section, worths }) => {
       const hits = worths.filter(Boolean).length;
       const isEnough = hits > 1 || hits > asked * SHARE_MIN || worths.some((worth) => worth > IN_TITLE);
-      return {
-        entry,
-        score: isEnough ? sum(worths.map((worth, at) => worth * (weights[at] ?? 0))) * Math.sqrt(hits) : 0,
-      };
+      const relevance = sum(worths.map((worth, at) => worth * (weights[at] ?? 0))) * Math.sqrt(hits);
+      return { entry: section.entry, score: isEnough ? relevance * weightOf(section.entry, isAboutSubject) : 0 };
     });
     const found = rated.filter(({ score }) => score > 0).sort((one, other) => other.score - one.score);
     const [best] = found;
     return best
       ? found.filter(({ score }) => score >= best.score * SCORE_MIN).map(({ entry }) => entry)
       : this.#literally(query);
+  }
+
+  // What each of the query's terms is worth in a section.
+  #worths({ title, also, text }: Section, terms: string[]): number[] {
+    const isTitle = title.join() === terms.join();
+    return terms.map((term) => {
+      const inTitle = Math.min(count(term, title), 1);
+      const inAlso = Math.min(count(term, also), 1);
+      const inText = count(term, text);
+      // A title that says little else is about this term, and so is a page that asks to be found by it.
+      const focus = isTitle ? IN_TITLE : inTitle / (title.length + 1) + inAlso / 2;
+      return IN_TITLE * Math.max(inTitle, inAlso) + focus + inText / (inText + 1 + text.length / this.#usualLength);
+    });
   }
 
   // For a filler, or half of a known word.

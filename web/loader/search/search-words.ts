@@ -1,6 +1,6 @@
 // The vocabulary of the search. What leads to just one page belongs in `search` in its `lesson.toml`.
 
-// Each line has ways to say one thing, in both languages. English endings don't matter.
+// Each line has ways to say one thing, in both languages. The form of an English word doesn't matter.
 export const SYNONYMS = [
   "zookeeper, zk",
   "postgresql, postgres, pg, pgsql, psql",
@@ -14,30 +14,30 @@ export const SYNONYMS = [
   "unlock, release, 解锁, 释放, 放锁",
   "delete, del, remove, 删, 删除, 删掉",
   "someone else, somebody else, another client, another thread, another process, 别人, 他人, 其他线程, 别的线程, 其他人",
-  "expire, expiry, expiration, ttl, timeout, time out, run out, ran out, 过期, 到期, 超时, 有效期",
+  "expire, expiry, expiration, ttl, timeout, time out, run out, 过期, 到期, 超时, 有效期",
   "renew, renewal, extend, refresh, keepalive, keep alive, heartbeat, 续期, 续租, 续约, 续命, 续锁, 延期, 保活, 心跳",
   "watchdog, watch dog, 看门狗",
   "lease, 租约, 租期",
   "job, work, task, 业务, 任务",
   "done, finish, complete, 执行完, 跑完, 做完, 干完, 处理完, 完成, 结束",
-  "run, ran, execute, 执行, 运行, 跑",
-  "pause, freeze, froze, frozen, stall, suspend, 暂停, 停顿, 卡顿, 假死, 挂起",
+  "run, execute, 执行, 运行, 跑",
+  "pause, freeze, stall, suspend, hang, 暂停, 停顿, 卡顿, 卡住, 假死, 挂起",
   "gc, fgc, fullgc, full gc, stw, stop the world, garbage collection, 垃圾回收",
-  "crash, die, died, dies, kill, oom, go down, goes down, went down, 崩溃, 宕机, 挂了, 挂掉, 崩了, 死机",
+  "crash, die, died, dies, kill, oom, go down, 崩溃, 宕机, 挂了, 挂掉, 崩了, 死机",
   "stuck, deadlock, never released, not released, 死锁, 卡死, 不释放, 没释放",
   "failover, fail over, switchover, 主从切换, 主备切换, 故障转移, 切主",
   "master, primary, 主库, 主节点",
   "replica, slave, 从库, 从节点",
   "split brain, splitbrain, two leaders, two masters, 脑裂, 双主",
   "election, elect, 选主, 选举",
-  "lose, lost, loss, 丢, 丢失, 丢掉",
+  "lose, loss, disappear, vanish, 丢, 丢失, 丢掉, 消失",
   "twice, double, duplicate, more than once, multiple times, 两次, 两遍, 重复",
   "exactly once, 恰好一次, 精确一次, 只执行一次",
   "cron, cronjob, crontab, scheduled, scheduler, 定时, 跑批",
-  "oversell, oversold, 超卖, 卖超, 超售",
+  "oversell, 超卖, 卖超, 超售",
   "stock, inventory, 库存",
   "flash sale, 秒杀, 抢购",
-  "payment, pay, paid, charge, 支付, 付款, 扣款, 扣费",
+  "payment, pay, charge, 支付, 付款, 扣款, 扣费",
   "idempotent, idempotency, idempotence, dedup, 幂等, 幂等性, 防重, 去重",
   "optimistic, cas, occ, compare and swap, compare and set, 乐观",
   "version, 版本, 版本号",
@@ -58,19 +58,96 @@ export const SYNONYMS = [
   "reply, response, 响应, 答复, 应答",
   "vs, versus, difference, 对比, 区别, 选型",
   "interview, 面试, 面试题, 八股, 八股文, 面经",
+  // The accident, in everyday words.
+  "overwrite, clobber, replace, override, wipe out, stomp, trample, revert, 覆盖, 覆写, 冲掉, 盖掉, 盖住, 刷掉, 改回",
+  "old, older, oldest, outdated, out of date, obsolete, earlier, previous, 旧, 老, 过时, 脏",
+  "new, newer, newest, fresh, latest, recent, 新, 最新",
+  "value, data, 值, 数据",
+  "result, 结果",
+  "late, delayed, 迟到, 晚到",
+  "wake, wake up, resume, 醒, 醒来, 唤醒",
+  "write, 写, 写入",
+  "update, 更新",
+  "again, 重新",
+  "reject, refuse, deny, 拒绝, 拦住, 挡住",
+  "at once, same time, simultaneous, simultaneously, concurrent, concurrently, 同时, 并发",
+  "restore, 恢复, 还原, 回档",
+  "backward, go back, decrease, 倒退, 回退, 变小",
+  "email, e mail, mail, 邮件",
+  "timestamp, 时间戳",
+  "zombie, 僵尸",
+  "server, 服务器",
+  "retry, 重试",
+  "limit, limitation, 局限, 限制",
+  // The tools. The manual is in English, so a Chinese word finds it only if it's here.
   "manual, docs, documentation, 手册, 文档",
-  "install, 安装",
+  "install, installation, set up, set it up, setup, download, locally, 安装, 怎么装, 下载, 搭建, 本地运行",
+  "host, self host, deploy, deployment, publish, 部署, 托管, 发布",
   "upgrade, 升级",
-  "grade, 批改, 评分",
-  "embed, 嵌入",
+  "changelog, release notes, what's new, 更新日志, 更新记录, 变更记录, 版本历史",
+  "tutorial, get started, quick start, quickstart, walkthrough, beginner, 教程, 入门, 上手, 新手",
+  "embed, 嵌入, 内嵌, 嵌到, 嵌进, 插入",
+  "frame, iframe",
+  "own page, blog, blog post, article, wordpress, my site, my website, 博客, 文章, 公众号, 我的网站, 自己的网站",
+  "page, web page, webpage, 页面, 网页",
+  "site, website, 网站, 站点",
+  "own, custom, 自己, 自定义",
+  "figure, diagram, chart, animation, widget, 图, 图表, 示意图, 动画",
+  "picture, image, 图片",
+  "timeline, 时间线",
+  "quiz, quizzes, 测验, 小测, 题目, 选择题, 出题",
+  "create, 创建, 新建, 制作",
+  "lesson, 课, 一节课",
+  "course, 课程",
+  "teach, teacher, instructor, 讲课, 教学, 授课, 老师, 教师",
+  "class, lecture, classroom, 上课, 课堂, 班级, 全班",
+  "slides, slideshow, ppt, 幻灯片, 课件",
+  "student, 学生",
+  "homework, coursework, 作业",
+  "exercise, 练习, 习题",
+  "exam, 考试, 试卷",
+  "grade, autograde, 批改, 评分, 判分, 打分, 阅卷",
+  "score, 成绩, 分数, 得分",
+  "platform, lms, 平台",
+  "level, 关卡",
   "lab, workbench, playground, 演练场, 工作台",
+  "command, cli, command line, terminal, 命令, 命令行, 终端",
+  "flag, option, argument, parameter, 参数, 选项",
+  "exit status, exit code, 退出码",
+  "ci, continuous integration, github actions, 持续集成, 流水线",
+  "test, 测试",
+  "library, sdk, 类库, 函数库",
+  "javascript, js, typescript, nodejs, node js",
+  "package, 软件包",
+  "plugin, 插件",
+  "syntax, grammar, 语法",
+  "browser, 浏览器",
+  "support, compatible, compatibility, 支持, 兼容",
+  "offline, 离线",
+  "privacy, 隐私",
+  "licence, license, 许可证, 开源协议",
+  "colour, color, theme, 颜色, 配色, 主题",
+  "font, 字体",
+  "contribute, contributor, 贡献",
+  "architecture, 架构",
+  "performance, benchmark, 性能",
 ].map((line) => line.split(", "));
+
+// English verbs, each with the forms that no rule for endings finds. They also count after "over", "re" and "un".
+export const IRREGULAR_VERBS = `
+  begin began begun, break broke broken, build built, choose chose chosen, come came, draw drew drawn, find found,
+  forget forgot forgotten, freeze froze frozen, give gave given, go goes going went gone, hang hung, hold held, keep kept,
+  know knew known, lose lost, make made, pay paid, ride rode ridden, run ran, see saw seen, sell sold, send sent,
+  sleep slept, steal stole stolen, take took taken, teach taught, throw threw thrown, wake woke woken, write wrote written`
+  .split(",")
+  .map((forms) => forms.trim().split(" "));
 
 // Words of a sentence that say nothing about its topic.
 export const FILLERS = `
   a an the i my me we our you your it its this that is are was were be been am do does did has have had can could should
-  would will how what why when which who to of in on at for with by from as and or if but so there get got use s t
+  would will how what why when which who to of in on at for with by from as and or if but so there get got use using s t
+  into want please
   怎么办 怎么 怎样 如何 为什么 为啥 什么 是不是 会不会 能不能 有没有 可以 应该 还是 但是 我们 请问 问题 解决 导致 时候 一个
-  的 了 吗 呢 啊 我 是 把 被 就 还 和 在 咋办`
+  的 了 吗 呢 啊 我 是 把 被 就 还 和 在 咋办 哪些 怎么用`
   .trim()
   .split(/\s+/);

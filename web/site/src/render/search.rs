@@ -4,14 +4,14 @@ use crate::{
     content::{
         book::Book,
         lesson::Lesson,
-        manual::{self, Manual},
+        manual::{self, Manual, ManualPage},
         prose::{outermost, plain},
     },
-    render::{check_sql, guide, lab, level_pages, syntax},
+    render::{check_sql, guide, lab, level_pages, syntax, teach},
 };
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
-use pulldown_cmark::{Event, Tag};
+use pulldown_cmark::{Event, Tag, TagEnd};
 use serde::Serialize;
 
 /// The page's path below the root of a language.
@@ -71,7 +71,7 @@ pub fn field_of_manual() -> Markup {
     html! { div data-search-field=(INDEX) {} }
 }
 
-/// The manual has an index of its own, so that it stays out of the offline copy, and its hits come last.
+/// The manual has an index of its own, so that it stays out of the offline copy.
 fn manual_index(book: &Book) -> Option<String> {
     book.manual.as_ref().map(|_| format!("../{}{INDEX}", manual::from_home(manual::PATH)))
 }
@@ -91,6 +91,8 @@ pub fn manual_entries(manual: &Manual) -> Vec<Entry> {
             title: page.title.clone(),
             within: manual.index.title.clone(),
             path: path.clone(),
+            // People add the product's name when they ask about a tool: "install Fencelab".
+            also: format!("Fencelab {}", search_words(page, manual)),
             ..Entry::default()
         };
         for part in page.markdown() {
@@ -109,6 +111,26 @@ pub fn manual_entries(manual: &Manual) -> Vec<Entry> {
         entries.push(entry);
     }
     entries
+}
+
+/// What a page of the manual is about, apart from its title: the name in its address, and the words after its link in
+/// the list of pages. "In your own page" is at `embedding/`.
+fn search_words(page: &ManualPage, manual: &Manual) -> String {
+    let name = page.path.trim_start_matches(manual::PATH).trim_end_matches('/');
+    let link = manual.index.link_to(&page.path);
+
+    let blocks = manual.index.markdown();
+    let items =
+        blocks.flat_map(|block| block.split(|(_, event)| *event == Event::Start(Tag::Item)));
+    for item in items {
+        if let [(_, Event::Start(Tag::Link { dest_url, .. })), ..] = item
+            && **dest_url == link
+            && let Some(end) = item.iter().position(|(_, event)| *event == Event::End(TagEnd::Link))
+        {
+            return format!("{name}{}", plain(&item[end..]).trim_end());
+        }
+    }
+    name.to_owned()
 }
 
 /// The search index.
@@ -166,6 +188,15 @@ pub fn entries(book: &Book, lang: Lang) -> Vec<Entry> {
             ..Entry::default()
         });
     }
+    if book.has_teach() {
+        let (title, text) = teach::about(book, lang);
+        entries.push(Entry {
+            title: title.to_owned(),
+            path: "teach/".to_owned(),
+            text: text.to_owned(),
+            ..Entry::default()
+        });
+    }
     for term in &book.terms {
         if let Some(section) =
             entries.iter_mut().find(|entry| term.explained_in.as_ref() == Some(&entry.path))
@@ -190,6 +221,10 @@ fn prose(lesson: &Lesson, path: &str, lang: Lang, entries: &mut Vec<Entry>) {
     };
     let mut entry = new("", String::new());
     entry.also = lesson.search.in_lang(lang).to_owned();
+    // A lesson tells a story about A and B, while its description says the same in general words.
+    if !lesson.is_described_by_prose {
+        entry.text = format!("{} ", lesson.description.in_lang(lang));
+    }
     // If a fact can't be filled in, the error is reported where the page is written.
     let blocks = lesson.filled_prose(lang).unwrap_or_default();
     for part in blocks.iter().flat_map(|block| outermost(block.events())) {

@@ -104,6 +104,14 @@ fn both_languages_lead_to_it_and_no_offline_copy_has_it() {
 }
 
 #[test]
+fn a_page_is_found_by_its_address_and_by_its_line_in_the_list() {
+    let site = site("manual-search", "Words.\n").expect("it builds");
+    let index = &site["en/manual/search.json"];
+    assert!(index.contains(r#""also":"Fencelab start: not this one""#), "{index}");
+    assert!(index.contains(r#""also":"Fencelab package""#), "{index}");
+}
+
+#[test]
 fn an_authors_site_has_no_manual_and_says_where_to_find_it() {
     let folder = starter("manual-author", "en");
     with_manual(&folder.join("lessons"), "Words.\n");
