@@ -27,3 +27,10 @@ impl Mistake {
         Self { line, message, kind: MistakeKind::Unreadable }
     }
 }
+
+/// Lets `?` pass on one mistake where a function may find several.
+impl From<Mistake> for Vec<Mistake> {
+    fn from(mistake: Mistake) -> Self {
+        vec![mistake]
+    }
+}

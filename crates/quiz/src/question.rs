@@ -39,7 +39,7 @@ pub fn question(
     number: usize,
     lang: Lang,
     prover: &mut Prover<'_>,
-) -> Result<PlacedQuestion, Mistake> {
+) -> Result<PlacedQuestion, Vec<Mistake>> {
     let Draft { line, id, stem, options, explanation, kind } = draft;
     let has_own_id = id.is_some();
     let id = id.unwrap_or_else(|| format!("q{number}"));
@@ -110,7 +110,7 @@ fn prediction(
     mut drafts: Vec<DraftOption>,
     prover: &mut Prover<'_>,
     texts: &mut Texts,
-) -> Result<Choose<String>, Mistake> {
+) -> Result<Choose<String>, Vec<Mistake>> {
     prover.check_timeline(&story.text).map_err(|flaw| placed_in(story, flaw))?;
     let all_expects: Vec<_> =
         drafts.iter_mut().map(DraftOption::take_expectations).collect::<Result<_, _>>()?;
@@ -161,15 +161,19 @@ fn proofs(draft: &DraftClaim, is_true: bool) -> ClaimProofs {
     ClaimProofs { is_true, proof: proof(&draft.proof), fix }
 }
 
-fn placed(Refusal { part, flaw }: Refusal, draft: &DraftClaim, key_line: usize) -> Mistake {
+fn placed(Refusal { part, flaw }: Refusal, draft: &DraftClaim, key_line: usize) -> Vec<Mistake> {
     match (part, &draft.fix) {
-        (Part::Key, _) => Mistake { line: key_line, message: flaw.message, kind: flaw.kind },
+        (Part::Key, _) => vec![Mistake { line: key_line, message: flaw.message, kind: flaw.kind }],
         (Part::Fix | Part::WithoutFix, Some(fix)) => placed_in(&fix.proof, flaw),
         _ => placed_in(&draft.proof, flaw),
     }
 }
 
-fn placed_in(proof: &DraftProof, Flaw { spot, message, kind }: Flaw) -> Mistake {
+fn placed_in(proof: &DraftProof, flaw: Flaw) -> Vec<Mistake> {
+    flaw.into_all().map(|flaw| mistake_in(proof, flaw)).collect()
+}
+
+fn mistake_in(proof: &DraftProof, Flaw { spot, message, kind, .. }: Flaw) -> Mistake {
     let line = match spot {
         // The goals that a fix inherits follow its own lines.
         Spot::Line(line) if line as usize <= proof.text.lines().count() => {

@@ -35,7 +35,7 @@ pub fn read(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
 /// [`read`] without a look at the beliefs' ids, since a lesson has its own list.
 ///
 /// # Errors
-/// The first mistake of each question.
+/// The first mistake of each question. If that's a proof that can't be parsed, all its errors.
 pub fn read_for_lesson(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
     let mut warnings = Vec::new();
     let sections = checked_sections(text, &mut warnings).map_err(|mistake| vec![mistake])?;
@@ -45,10 +45,11 @@ pub fn read_for_lesson(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>
     let mut mistakes = Vec::new();
     for (number, nodes) in (1..).zip(sections) {
         let read = Draft::read(nodes, &mut warnings)
+            .map_err(Vec::from)
             .and_then(|draft| question(draft, number, lang, &mut prover));
-        match read.and_then(|placed| with_unique_id(placed, &questions)) {
+        match read.and_then(|placed| Ok(with_unique_id(placed, &questions)?)) {
             Ok(placed) => questions.push(placed),
-            Err(mistake) => mistakes.push(mistake),
+            Err(found) => mistakes.extend(found),
         }
         if prover.has_hit_limit {
             break;

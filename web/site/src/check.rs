@@ -82,8 +82,13 @@ pub fn report(folder: &Path, author: Author) -> Report {
     });
     match read {
         Ok(()) if author == Author::Project => report.be_strict(),
-        _ => report.problems.extend(read.err()),
+        Ok(()) => {}
+        Err(problem) => {
+            report.problems.push(problem);
+            report.is_unreadable = true;
+        }
     }
+    report.problems = report.problems.into_iter().flat_map(Problem::into_all).collect();
     report
 }
 

@@ -15,7 +15,7 @@ pub use content::{
     book::Author,
     copy::{LessonCopy, copy_lesson},
     exercise::exercise,
-    layout::is_lesson,
+    layout::{is_lesson, is_meant_as_lesson},
     level::{LevelExercise, check_level, course_level_exercise, is_level_file, level_exercise},
 };
 pub use output::{
@@ -24,5 +24,5 @@ pub use output::{
     preview::Preview,
     write::{build, unpack_course},
 };
-pub use problem::Problem;
+pub use problem::{Location, Problem};
 pub use render::place::Place;

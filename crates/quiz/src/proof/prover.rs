@@ -324,11 +324,13 @@ impl<'a> Prover<'a> {
     }
 }
 
-/// The first error of a text, or else its first warning.
+/// The first error of a text with the later ones, or else its first warning.
 pub(super) fn first_diagnostic(document: &Document) -> Option<Flaw> {
     // Lines may well be grouped by client, since the search tries every order.
     let mut warnings = document.diagnostics.iter().filter(|found| found.code() != Code::OutOfOrder);
-    document.errors().next().or(warnings.next()).map(flaw_of_diagnostic)
+    let mut errors = document.errors();
+    let first = errors.next().or(warnings.next()).map(flaw_of_diagnostic)?;
+    Some(Flaw { later: errors.map(flaw_of_diagnostic).collect(), ..first })
 }
 
 /// What the proof has shown, if that's what the key says.

@@ -28,6 +28,8 @@ pub struct Flaw {
     pub message: Words,
     /// Whether the proof could be tried at all.
     pub kind: MistakeKind,
+    /// The other errors of a proof that can't be parsed.
+    pub later: Vec<Flaw>,
 }
 
 /// A place in a proof.
@@ -67,13 +69,19 @@ impl Flaw {
     /// The flaw of a proof that was tried, or could be.
     #[must_use]
     pub fn unproved(spot: Spot, message: Words) -> Self {
-        Self { spot, message, kind: MistakeKind::Unproved }
+        Self { spot, message, kind: MistakeKind::Unproved, later: Vec::new() }
     }
 
     /// The flaw of a proof that can't be tried.
     #[must_use]
     pub fn unreadable(spot: Spot, message: Words) -> Self {
-        Self { spot, message, kind: MistakeKind::Unreadable }
+        Self { spot, message, kind: MistakeKind::Unreadable, later: Vec::new() }
+    }
+
+    /// This flaw and the later ones, one by one.
+    pub fn into_all(mut self) -> impl Iterator<Item = Self> {
+        let later = std::mem::take(&mut self.later);
+        [self].into_iter().chain(later)
     }
 
     pub(super) fn of(self, part: Part) -> Refusal {

@@ -32,6 +32,8 @@ pub struct Report {
     pub problems: Vec<Problem>,
     /// A sentence about each key and fix that was proved, with its place.
     pub proved: Vec<Problem>,
+    /// The problems keep the lessons from being read, so the checks that need all lessons haven't run.
+    pub is_unreadable: bool,
 }
 
 impl Report {

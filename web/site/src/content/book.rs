@@ -20,7 +20,7 @@ use crate::{
         takeaway::{self, Takeaway},
         variants::Variants,
     },
-    problem::Problem,
+    problem::{Problem, keep},
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::Words;
@@ -166,21 +166,31 @@ impl Book {
         }
         let read_all = |folders: Vec<PathBuf>| -> Result<Vec<Lesson>, Problem> {
             let all = folders.into_iter().map(|path| lesson_reader::read(path, &root, &langs));
-            let mut all = all.collect::<Result<Vec<_>, _>>()?;
+            let mut all = Problem::gather(all)?;
             balance(&mut all);
             Ok(all)
         };
         let below = |name: &str| read_all(layout::folders(&folder.join(name), &root)?);
-        let mut questions = below("questions")?;
+
+        // These parts don't need each other, so a mistake in one hides none in the next.
+        let mut problems = Vec::new();
+        let lessons = keep(read_all(lessons), &mut problems).unwrap_or_default();
+        if author == Author::Anybody {
+            problems.extend(lessons.iter().filter_map(|lesson| lesson::is_numbered(lesson).err()));
+        }
+        let [mut questions, mut classes, systems, incidents] =
+            ["questions", "teach", "systems", "incidents"]
+                .map(|name| keep(below(name), &mut problems).unwrap_or_default());
+        let levels = keep(level::read_all(&folder.join("levels"), &root), &mut problems);
+        let terms = keep(terms(folder, &root), &mut problems);
+        let beliefs = keep(belief::read(folder, &root), &mut problems);
+        Problem::refuse(problems)?;
+
         for question in &mut questions {
             // The number is only its place in the list: links to it have to work for ever.
             question.id = question.id.trim_start_matches(|it: char| !it.is_alphabetic()).to_owned();
         }
-        let lessons = read_all(lessons)?;
-        if author == Author::Anybody {
-            lessons.iter().try_for_each(lesson::is_numbered)?;
-        }
-        let mut class = below("teach")?.pop();
+        let mut class = classes.pop();
         if let Some(class) = &mut class {
             class::borrow(class, &lessons);
             balance(std::slice::from_mut(class));
@@ -206,17 +216,17 @@ impl Book {
             guide,
             lessons,
             questions,
-            systems: below("systems")?,
-            incidents: below("incidents")?,
-            levels: level::read_all(&folder.join("levels"), &root)?,
+            systems,
+            incidents,
+            levels: levels.unwrap_or_default(),
             author,
             class,
             takeaway: root.optional(&folder.join("takeaway.toml"))?,
             variants: root.optional(&folder.join("teach/variants.toml"))?,
             notes: field::read_all(&folder.join("field"), &root)?,
-            terms: terms(folder, &root)?,
+            terms: terms.unwrap_or_default(),
             borrowed: Vec::new(),
-            beliefs: belief::read(folder, &root)?,
+            beliefs: beliefs.unwrap_or_default(),
             borrowed_beliefs: Vec::new(),
             borrowed_figures: Vec::new(),
             cases: cases::read(folder, &root)?,

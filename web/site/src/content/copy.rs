@@ -5,7 +5,7 @@ use crate::{
         course,
         files::{Root, name_of},
         layout,
-        lesson::SELF_TEST,
+        layout::SELF_TEST,
         level,
         link::{self, Target},
         prose::Prose,

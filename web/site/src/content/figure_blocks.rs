@@ -25,13 +25,13 @@ const IGNORED: [&str; 3] = ["lang", "theme", "loading"];
 /// Turns the lesson's blocks into figures. Its prose gets the warnings.
 ///
 /// # Errors
-/// The first mistake, in a lesson without `lesson.toml`. In any other, a block with a mistake stays code: earlier releases
+/// All mistakes, in a lesson without `lesson.toml`. In any other, a block with a mistake stays code: earlier releases
 /// showed every block as code, and their lessons still have to build.
 pub fn read(lesson: &mut Lesson, langs: &[Lang]) -> Result<(), Problem> {
-    for lang in langs.iter().copied() {
-        let figures = of_language(lesson, lang)?;
-        lesson.block_figures[lang as usize] = figures;
-    }
+    Problem::gather(langs.iter().map(|&lang| {
+        lesson.block_figures[lang as usize] = of_language(lesson, lang)?;
+        Ok(())
+    }))?;
     // With `lesson.toml`, the comparison of the languages warns of a difference.
     if langs.len() > 1 && !lesson.has_toml {
         check_pairs(lesson)?;
@@ -46,6 +46,7 @@ fn of_language(lesson: &mut Lesson, lang: Lang) -> Result<BTreeMap<String, Block
         return Ok(figures);
     }
 
+    let mut mistakes = Vec::new();
     let mut taken = names_of_other_parts(lesson);
     // A block that stays code keeps its number, so that a typo in one block gives no other a new address.
     for (number, source) in (1..).zip(sources) {
@@ -66,9 +67,10 @@ fn of_language(lesson: &mut Lesson, lang: Lang) -> Result<BTreeMap<String, Block
             Err(mistake) if lesson.has_toml => {
                 lesson.prose_mut(lang).report(line, stays_code(mistake));
             }
-            Err(mistake) => return Err(mistake),
+            Err(mistake) => mistakes.push(mistake),
         }
     }
+    Problem::refuse(mistakes)?;
     Ok(figures)
 }
 
@@ -107,10 +109,9 @@ fn figure(
     taken: &BTreeSet<String>,
     prose: &Prose,
 ) -> Result<BlockFigure, Problem> {
-    if let Some(mistake) = block.mistakes.first() {
-        let place = prose.place(code.line + mistake.line);
-        return Err(Problem::new(on_one_line(&mistake.message)).at(place));
-    }
+    Problem::refuse(block.mistakes.iter().map(|mistake| {
+        Problem::new(on_one_line(&mistake.message)).at(prose.place(code.line + mistake.line))
+    }))?;
 
     let place = prose.place(code.line);
     name::check(name).map_err(|problem| problem.at(&place))?;

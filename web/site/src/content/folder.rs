@@ -53,14 +53,15 @@ impl Folder<'_> {
     }
 }
 
-/// The text of a timeline that can be parsed. Otherwise, its first error, with file and line.
+/// The text of a timeline that can be parsed. Otherwise, its errors, with file and line.
 pub fn timeline(root: &Root, path: &Path) -> Result<String, Problem> {
     let text = timeline::with_plain_line_ends(&root.text(path)?);
     let parsed = timeline::parse(&text);
-    match parsed.diagnostics.iter().find(|it| it.severity == Severity::Error) {
-        None => Ok(text),
-        Some(error) => Err(mistake(error).at(format!("{}:{}", path.display(), error.line + 1))),
-    }
+    let errors = parsed.diagnostics.iter().filter(|found| found.severity == Severity::Error);
+    Problem::refuse(
+        errors.map(|error| mistake(error).at(format!("{}:{}", path.display(), error.line + 1))),
+    )?;
+    Ok(text)
 }
 
 /// A mistake in a timeline, and what to do about it.

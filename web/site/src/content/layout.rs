@@ -8,6 +8,9 @@ use fencelab::wording::Lang;
 use fencelab_lesson::bilingual;
 use std::path::{Path, PathBuf};
 
+/// How the folder of a self-test begins, in place of a number.
+pub const SELF_TEST: &str = "self-test";
+
 /// The file with the prose in a language.
 pub fn prose(folder: &Path, lang: Lang) -> PathBuf {
     folder.join(format!("{}.md", lang.as_tag()))
@@ -18,6 +21,15 @@ pub fn prose(folder: &Path, lang: Lang) -> PathBuf {
 pub fn is_lesson(folder: &Path) -> bool {
     let has_prose = Lang::ALL.iter().any(|lang| prose(folder, *lang).is_file());
     has_prose || folder.join("lesson.toml").is_file()
+}
+
+/// Whether a folder is a lesson, and has more to show for it than an `en.md`, which any translated text may have.
+#[must_use]
+pub fn is_meant_as_lesson(folder: &Path) -> bool {
+    let name = name_of(folder);
+    let has_lesson_name =
+        name.starts_with(|first: char| first.is_ascii_digit()) || name.starts_with(SELF_TEST);
+    has_lesson_name && is_lesson(folder) || folder.join("lesson.toml").is_file()
 }
 
 /// The folder of every lesson below a folder, in their order. There may be none.

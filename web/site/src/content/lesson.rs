@@ -7,7 +7,7 @@ use crate::{
         figure::{self, BlockFigure, Figure},
         files::{Root, name_of},
         folder::Folder,
-        layout,
+        layout::{self, SELF_TEST},
         name::{is_name, twice},
         prose::{Directive, Heading, Prose},
         questions::{self, ClaimFiles, PredictFile, QuizFile},
@@ -16,7 +16,7 @@ use crate::{
         spot,
         sql::{self, SqlFile, Statement},
     },
-    problem::Problem,
+    problem::{Problem, keep},
 };
 use fencelab::wording::Lang;
 use fencelab_diagram::controls::Setup;
@@ -273,9 +273,6 @@ impl Lesson {
 /// The folder of the front page.
 const FRONT: &str = "00-front";
 
-/// How the folder of a self-test begins, in place of a number.
-pub const SELF_TEST: &str = "self-test";
-
 /// A card with something to remember.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -376,7 +373,13 @@ pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {
 }
 
 /// Reads the files in a lesson's folder. `lesson_reader` then adds the figures and the title that its prose has.
-pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
+/// A question with a mistake is left out and added to `problems`, so that the mistakes behind it are found too.
+pub fn read_files(
+    path: PathBuf,
+    root: &Root,
+    langs: &[Lang],
+    problems: &mut Vec<Problem>,
+) -> Result<Lesson, Problem> {
     let folder = Folder { path, root, langs };
     let toml: Option<File> = root.optional(&folder.file())?;
     let has_toml = toml.is_some();
@@ -399,9 +402,10 @@ pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, 
     }
     is_name(&path, &id)?;
     let (mut timelines, mut timeline_files) = (BTreeMap::new(), BTreeMap::new());
-    for (name, file) in file.timelines {
+    let texts = Problem::gather(file.timelines.values().map(|file| folder.timeline(file)))?;
+    for ((name, file), text) in file.timelines.into_iter().zip(texts) {
         is_name(&path, &name)?;
-        timelines.insert(name.clone(), folder.timeline(&file)?);
+        timelines.insert(name.clone(), text);
         timeline_files.insert(name, folder.path(&file));
     }
     if let Some(name) = file.figures.keys().find(|name| !timelines.contains_key(*name)) {
@@ -425,7 +429,8 @@ pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, 
             let item = questions::predict(&folder, embedded, &figures, &timelines)?;
             embedded_predictions.insert(item.id.clone(), item);
         }
-        let item = questions::predict(&folder, predict, &figures, &timelines)?;
+        let item = questions::predict(&folder, predict, &figures, &timelines);
+        let Some(item) = keep(item, problems) else { continue };
         is_name(&path, &item.id)?;
         if let Some(item) = predictions.insert(item.id.clone(), item) {
             return Err(twice(&path, &item.id));
@@ -434,8 +439,8 @@ pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, 
     let successors = Successors(file.quiz.iter().flat_map(QuizFile::successors).collect());
     let mut quizzes = BTreeMap::new();
     let mut claim_files = BTreeMap::new();
-    for quiz in file.quiz {
-        let quiz = questions::quiz(&folder, quiz, &mut claim_files)?;
+    let read = file.quiz.into_iter().map(|quiz| questions::quiz(&folder, quiz, &mut claim_files));
+    for quiz in Problem::gather(read)? {
         let items = quiz.items.iter().map(|item| &item.id);
         items.chain([&quiz.id]).try_for_each(|name| is_name(&path, name))?;
         if let Some(quiz) = quizzes.insert(quiz.id.clone(), quiz) {
@@ -452,8 +457,7 @@ pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, 
     }
     let mut statements = BTreeMap::new();
     for statement in file.sql {
-        let (id, statement) = sql::read(&folder, statement)?;
-        statements.insert(id, statement);
+        statements.extend(keep(sql::read(&folder, statement), problems));
     }
     let mut connections = BTreeMap::new();
     for (name, figure) in file.connections {
@@ -472,7 +476,7 @@ pub fn read_files(path: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, 
         prose[lang as usize] = read_prose(path, file.title.as_ref(), lang, root, &mut attachments)?;
         prose[lang as usize].name_sections(&file.former_sections);
     }
-    let blocks = quiz_blocks::read(&id, &mut prose, langs)?;
+    let blocks = keep(quiz_blocks::read(&id, &mut prose, langs), problems).unwrap_or_default();
     let block_places = blocks.add_to(&mut quizzes)?;
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
     Ok(Lesson {

@@ -6,7 +6,7 @@ use crate::{
         files::Root,
         lesson::{self, Lesson},
     },
-    problem::Problem,
+    problem::{Problem, keep},
 };
 use fencelab::wording::Lang;
 use fencelab_lesson::{Words, bilingual};
@@ -14,8 +14,19 @@ use std::path::PathBuf;
 
 /// Reads the lesson in a folder.
 pub fn read(folder: PathBuf, root: &Root, langs: &[Lang]) -> Result<Lesson, Problem> {
-    let mut lesson = lesson::read_files(folder, root, langs)?;
-    figure_blocks::read(&mut lesson, langs)?;
+    let mut problems = Vec::new();
+    let mut lesson = match lesson::read_files(folder, root, langs, &mut problems) {
+        Ok(lesson) => lesson,
+        Err(last) => {
+            let mut earlier = problems.into_iter();
+            return Err(match earlier.next() {
+                Some(first) => first.followed_by(earlier.chain([last])),
+                None => last,
+            });
+        }
+    };
+    keep(figure_blocks::read(&mut lesson, langs), &mut problems);
+    Problem::refuse(problems)?;
 
     // These come last, since they may have facts from the figures.
     if lesson.is_titled_by_prose {

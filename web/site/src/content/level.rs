@@ -104,8 +104,8 @@ pub fn read_all(folder: &Path, root: &Root) -> Result<Vec<Filed>, Problem> {
     let mut files = root.list(folder)?;
     files.retain(|file| is_level_file(file));
     let mut all: Vec<Filed> = Vec::new();
-    for filed in files.chunks(READ_AT_ONCE).flat_map(|files| read_together(files, root)) {
-        let filed = filed?;
+    let read = files.chunks(READ_AT_ONCE).flat_map(|files| read_together(files, root));
+    for filed in Problem::gather(read)? {
         if all.iter().any(|other| other.id() == filed.id()) {
             return Err(twice(&filed.file, filed.id()));
         }
@@ -218,14 +218,13 @@ pub fn former_of<'l>(
 /// Explores the level in a file. Returns a line about its code, and one about each patch or fix.
 ///
 /// # Errors
-/// The first mistake in it.
+/// Its first mistake, or each fix that isn't proved.
 pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
     Ok(match read_alone(file)? {
         LevelKind::Review(level) => level.summaries(lang),
         LevelKind::Challenge(challenge) => {
-            if let Some(problem) = challenge.unproved_fixes(false).next() {
-                return Err(problem.at(spot::of(file, "fixes")));
-            }
+            Problem::refuse(challenge.unproved_fixes(false))
+                .map_err(|problem| problem.at(spot::of(file, "fixes")))?;
             challenge.summaries(lang)
         }
     })

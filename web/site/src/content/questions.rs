@@ -124,7 +124,7 @@ pub fn quiz(
     claims: &mut BTreeMap<String, ClaimFiles>,
 ) -> Result<Quiz, Problem> {
     let items = items.into_iter().map(|file| question(folder, file, &names, claims));
-    let items = items.collect::<Result<Vec<_>, Problem>>()?;
+    let items = Problem::gather(items)?;
     let is_unused = |name: &&String| !items.iter().any(|question| uses_name(question, name));
     if let Some(name) = names.keys().find(is_unused) {
         return Err(missing(name).at(spot::of(&folder.file(), &id)));

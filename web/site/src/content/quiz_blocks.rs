@@ -32,8 +32,12 @@ pub fn read(lesson: &str, prose: &mut [Prose; 2], langs: &[Lang]) -> Result<Bloc
         return Ok(only.converted(|question| question.map(|_, text| Words::only(lang, text))));
     }
 
-    let chinese = of_prose(lesson, &mut prose[Lang::Zh as usize], Lang::Zh)?;
-    let english = of_prose(lesson, &mut prose[Lang::En as usize], Lang::En)?;
+    let chinese = of_prose(lesson, &mut prose[Lang::Zh as usize], Lang::Zh);
+    let english = of_prose(lesson, &mut prose[Lang::En as usize], Lang::En);
+    let (chinese, english) = match (chinese, english) {
+        (Err(first), Err(second)) => return Err(first.followed_by([second])),
+        (chinese, english) => (chinese?, english?),
+    };
     if let Some(place) =
         chinese.first_difference(&english).or_else(|| english.first_difference(&chinese))
     {
@@ -52,14 +56,19 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
     let mut read = BlockQuizzes::default();
     let mut warnings = Vec::new();
     let mut proved = Vec::new();
+    let mut mistakes = Vec::new();
     let mut count = 0;
     for QuizSource { id, line: fence, text } in &prose.quizzes {
         let place = |line: usize| prose.place(fence + line);
-        let block =
-            READ.get(&(text, lang), || read_for_lesson(text, lang)).map_err(|mut mistakes| {
-                let first = mistakes.remove(0);
-                Problem::new(first.message).at(place(first.line))
-            })?;
+        let block = match READ.get(&(text, lang), || read_for_lesson(text, lang)) {
+            Ok(block) => block,
+            Err(found) => {
+                let placed =
+                    |mistake: Mistake| Problem::new(mistake.message).at(place(mistake.line));
+                mistakes.extend(found.into_iter().map(placed));
+                continue;
+            }
+        };
         warnings.extend(
             block
                 .warnings
@@ -76,7 +85,8 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
                 placed;
             // The review tells questions apart by their ids alone.
             if has_own_id {
-                name::check(&question.id).map_err(|problem| problem.at(place(line)))?;
+                mistakes
+                    .extend(name::check(&question.id).err().map(|problem| problem.at(place(line))));
             } else {
                 question.id = format!("{lesson}-q{count}");
             }
@@ -94,6 +104,7 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
         read.places.insert(id.clone(), place(0));
         read.quizzes.push(Quiz { id: id.clone(), items });
     }
+    Problem::refuse(mistakes)?;
     prose.problems.extend(warnings);
     prose.proved = proved;
     Ok(read)

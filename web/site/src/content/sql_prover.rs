@@ -30,7 +30,7 @@ impl SqlProver for Scripts {
             .and_then(|exercise| {
                 fencelab_sql::check(&mut Sqlite::new()?, &exercise, None, settings)
             })
-            .map_err(|mistake| Flaw::unreadable(Spot::Line(mistake.line), told(&mistake)))?;
+            .map_err(|mistake| flaw(&mistake))?;
 
         let slip = report.hints.iter().find(|hint| is_slip(hint)).map(|hint| {
             let message = Words::of(|lang| wording::hint(hint, report.lock, lang));
@@ -51,10 +51,22 @@ impl SqlProver for Scripts {
     }
 }
 
+/// A script's mistakes, each in its own line.
+fn flaw(mistake: &Mistake) -> Flaw {
+    let one = |own: &Mistake| {
+        Flaw::unreadable(Spot::Line(own.line), Words::of(|lang| with_help(own, lang)))
+    };
+    Flaw { later: mistake.all().skip(1).map(one).collect(), ..one(mistake) }
+}
+
+fn with_help(mistake: &Mistake, lang: Lang) -> String {
+    format!("{}: {}", mistake.message(lang), mistake.help(lang))
+}
+
 /// A script's mistakes, and what to do about each.
 pub fn told(mistake: &Mistake) -> Words {
     Words::of(|lang| {
-        let all = mistake.all().map(|own| format!("{}: {}", own.message(lang), own.help(lang)));
+        let all = mistake.all().map(|own| with_help(own, lang));
         all.collect::<Vec<_>>().join("\n")
     })
 }

@@ -48,11 +48,15 @@ impl ClaimFiles {
             (Part::Key, _) => ("", key, &self.proof_file),
             _ => ("", "proof", &self.proof_file),
         };
-        let place = match flaw.spot {
-            Spot::Line(line) => format!("{}:{line}", file.display()),
-            Spot::Field(name) => spot::of(lesson, &format!("{question}/{table}{name}")),
-            Spot::Whole => spot::of(lesson, &format!("{question}/{table}{field}")),
+        let placed = |spot, message| {
+            let place = match spot {
+                Spot::Line(line) => format!("{}:{line}", file.display()),
+                Spot::Field(name) => spot::of(lesson, &format!("{question}/{table}{name}")),
+                Spot::Whole => spot::of(lesson, &format!("{question}/{table}{field}")),
+            };
+            Problem::new(message).at(place)
         };
-        Problem::new(flaw.message).at(place)
+        let later = flaw.later.into_iter().map(|later| placed(later.spot, later.message));
+        placed(flaw.spot, flaw.message).followed_by(later)
     }
 }
