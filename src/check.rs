@@ -30,7 +30,7 @@ pub struct Check {
 }
 
 impl Check {
-    /// Why it passes or doesn't, as `fencelab check` prints it.
+    /// Why it passes or doesn't, on one line.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         if let Some(report) = &self.report {

@@ -1,153 +1,158 @@
-//! `check`: runs timelines and prints one line per file: whether its expectations are met. Checks levels, pages of
-//! Markdown, and folders of lessons.
+//! `check`: checks timelines, programs, SQL scripts, levels, pages of Markdown and lessons, named or in a folder.
 
+mod folder;
+mod input;
+mod lessons;
+mod log;
 mod page;
+mod timeline;
 
 use crate::{
-    Answer, UNMET, UNREADABLE,
+    Answer, UNREADABLE,
     explore::{self, Assumptions},
-    files, report,
-    sql::{self, Checker, server::Server},
+    message::{Message, Severity},
+    sql::{
+        Checker,
+        server::{Flags, Server},
+    },
 };
-use fencelab::{
-    explore::Explorer, printable::visible, program::Document, say, timeline::Diagnostic,
-    wording::Lang,
-};
-use fencelab_diagram::story::Story;
-use fencelab_site::{Author, Problem, Report};
-use std::{
-    fmt::Write as _,
-    path::{Path, PathBuf},
-};
+use fencelab::{say, wording::Lang};
+use input::{Input, Inputs, Kind};
+use log::Log;
+use std::path::PathBuf;
 
-/// Runs all files, and checks all folders.
-pub fn files(
-    files: &[PathBuf],
+/// Checks all files, and what is ours in all folders.
+pub fn paths(
+    paths: &[PathBuf],
     assumptions: &Assumptions,
-    flags: &sql::server::Flags,
+    flags: &Flags,
+    as_json: bool,
     lang: Lang,
 ) -> Answer {
-    let mut answer = Answer::new(String::new(), 0);
-    let server = match flags.server(lang) {
-        Ok(server) => server,
-        Err(why) => return Answer::failure(why),
-    };
-    let mut empty_pages = 0;
-    for file in files {
-        if server.as_ref().is_some_and(Server::is_interrupted) {
+    let mut log = Log::new(lang);
+    match flags.server(lang) {
+        Ok(server) => all(paths, assumptions, flags, server.as_ref(), &mut log),
+        Err(why) => log.refuse(Message::new(Severity::Error, why)),
+    }
+    log.into_answer(as_json)
+}
+
+fn all(
+    paths: &[PathBuf],
+    assumptions: &Assumptions,
+    flags: &Flags,
+    server: Option<&Server>,
+    log: &mut Log,
+) {
+    let lang = log.lang;
+    let Inputs { inputs, has_walked } = Inputs::find(paths, log);
+    // With nothing to check, what's wrong is the paths, and not the flags.
+    if inputs.is_empty() && log.has_failed() || !flags_apply(&inputs, assumptions, flags, log) {
+        return;
+    }
+
+    for input in &inputs {
+        let Input { path, kind, text } = input;
+        if server.is_some_and(Server::is_interrupted) {
             let why =
                 say!(lang, zh: "没有检查：被中断了", en: "not checked, since it was interrupted");
-            answer.status = worse(answer.status, explore::STOPPED);
-            let _ = writeln!(answer.out, "{}: {why}", files::name(file));
+            log.add(Message::new(Severity::Error, why).in_file(path));
+            log.finish(input, explore::STOPPED);
             continue;
         }
-        let refusal = flags.only_for_sql(lang);
-        if refusal.is_none() && (file.is_dir() || fencelab_site::is_level_file(file)) {
-            let (status, text) =
-                if file.is_dir() { lessons(file, lang) } else { level(file, lang) };
-            answer.status = worse(answer.status, status);
-            answer.out += &text;
-            continue;
-        }
-        let (status, line) = match files::read(file, lang) {
-            Ok(text) if refusal.is_none() && page::is_page(file, &text) => {
-                let has_blocks = page::check(file, &text, &mut answer, lang);
-                empty_pages += usize::from(!has_blocks);
-                continue;
-            }
-            Ok(text) if sql::is_sql(file, &text) => match assumptions.for_sql(lang) {
-                Ok(settings) => Checker::new(settings, flags, server.as_ref()).check_line(
-                    &text,
-                    &mut answer.err,
-                    lang,
-                ),
-                Err(why) => (UNREADABLE, why),
+        let status = match kind {
+            Kind::Timeline | Kind::Program => timeline::check(input, assumptions.explorer(), log),
+            Kind::Script => script(input, assumptions, flags, server, log),
+            Kind::Page => match page::check(path, text, log) {
+                Some(status) => status,
+                None => continue,
             },
-            Ok(_) if let Some(why) = refusal => (UNREADABLE, why),
-            Ok(text) => {
-                let document = Document::parse(&text);
-                if document.is_readable() {
-                    answer.err += &report::warnings(&document, file, lang);
-                    answer.err.extend(figure_warning(&document, file, lang));
-                }
-                text_line(&document, assumptions.explorer(), lang)
-            }
-            Err(error) => {
-                answer.err += &error;
-                answer.status = UNREADABLE;
-                continue;
-            }
+            Kind::Level => lessons::check_level(path, log),
+            Kind::Lessons => lessons::check(path, log),
         };
-        answer.status = worse(answer.status, status);
-        let _ = writeln!(answer.out, "{}: {line}", files::name(file));
+        log.finish(input, status);
     }
-    // Most pages of a site have no block, but a check of nothing at all must not pass.
-    if empty_pages == files.len() {
-        answer.status = UNREADABLE;
+    if has_walked {
+        log.sum_up();
     }
-    answer
 }
 
-/// Warns of a write that a figure's slider would leave behind.
-fn figure_warning(document: &Document, file: &Path, lang: Lang) -> Option<String> {
-    if document.is_program {
-        return None;
-    }
-    let write = Story::of_document(document).unmoved_write(None)?;
-    let place = format!("{}:{}", files::name(file), write.line + 1);
-    let message = write.message(lang);
-    Some(say!(lang, zh: "{place}: 警告：{message}\n", en: "{place}: warning: {message}\n"))
-}
-
-/// "Not proved" has the highest number, but must not hide a file that is broken.
-fn worse(one: u8, other: u8) -> u8 {
-    let unproved = explore::status(fencelab::explore::Answer::NothingToBreak);
-    std::cmp::max_by_key(one, other, |status| (*status != 0, *status != unproved, *status))
-}
-
-fn lessons(folder: &Path, lang: Lang) -> (u8, String) {
-    let Report { problems, proved, .. } = fencelab_site::report(folder, Author::of(folder));
-    let told = list(&problems, lang);
-    if !problems.iter().all(Problem::is_warning) {
-        return (UNMET, told);
-    }
-    let nothing = match lang {
-        Lang::Zh => "没有发现错误",
-        Lang::En => "no mistakes found",
+fn script(
+    input: &Input,
+    assumptions: &Assumptions,
+    flags: &Flags,
+    server: Option<&Server>,
+    log: &mut Log,
+) -> u8 {
+    let settings = match assumptions.for_sql(log.lang) {
+        Ok(settings) => settings,
+        Err(why) => {
+            log.add(Message::new(Severity::Error, why).in_file(&input.path));
+            return UNREADABLE;
+        }
     };
-    (0, format!("{}{told}{}: {nothing}\n", list(&proved, lang), files::name(folder)))
-}
-
-/// One line for a level's code, and one for each patch.
-fn level(file: &Path, lang: Lang) -> (u8, String) {
-    match fencelab_site::check_level(file, lang) {
-        Ok(lines) => (
-            0,
-            lines.iter().map(|it| format!("{}: {}\n", files::name(file), visible(it))).collect(),
-        ),
-        Err(problem) => (UNREADABLE, list(&[problem], lang)),
+    let checker = Checker::new(settings, flags, server);
+    let (status, messages) = checker.messages(&input.path, &input.text, &mut log.err, log.lang);
+    for message in messages {
+        log.add(message);
     }
+    status
 }
 
-/// One line for each problem in lessons.
-pub fn list(problems: &[Problem], lang: Lang) -> String {
-    problems.iter().map(|problem| visible(&problem.in_lang(lang)) + "\n").collect()
-}
+/// A flag is for the inputs that can use it, since a folder has all kinds. If none can, a pass would claim too much.
+fn flags_apply(inputs: &[Input], assumptions: &Assumptions, flags: &Flags, log: &mut Log) -> bool {
+    let lang = log.lang;
+    let count = |kind| inputs.iter().filter(|input| input.kind == kind).count();
+    let all = inputs.len();
+    let scripts = count(Kind::Script);
+    let searched = scripts + count(Kind::Program);
 
-fn text_line(document: &Document, explorer: Explorer, lang: Lang) -> (u8, String) {
-    match explorer.check_document(document) {
-        Ok(check) => (explore::status(check.answer), check.sentence(lang)),
-        Err(unreadable) => (UNREADABLE, first_error(&unreadable.errors, lang)),
+    let mut refusals = Vec::new();
+    if searched == 0 {
+        let mut kinds: Vec<_> = inputs.iter().map(|input| input.kind).collect();
+        kinds.sort();
+        kinds.dedup();
+        refusals.extend(assumptions.given().map(|flag| only_for_searches(flag, &kinds, lang)));
     }
+    if scripts == 0 {
+        refusals.extend(flags.only_for_sql(lang));
+    }
+    if !refusals.is_empty() {
+        for why in refusals {
+            log.refuse(Message::new(Severity::Error, why));
+        }
+        return false;
+    }
+
+    for flag in assumptions.given().filter(|_| searched < all) {
+        let says = say!(lang,
+            zh: "{flag}只用于程序和SQL脚本，即{all}项中的{searched}项",
+            en: "{flag} applies only to programs and SQL scripts: {searched} of these {all}");
+        log.add(Message::new(Severity::Info, says));
+    }
+    for flag in flags.given().filter(|_| scripts < all) {
+        let says = say!(lang,
+            zh: "{flag}只用于SQL脚本，即{all}项中的{scripts}项",
+            en: "{flag} applies only to SQL scripts: {scripts} of these {all}");
+        log.add(Message::new(Severity::Info, says));
+    }
+    true
 }
 
-fn first_error(errors: &[Diagnostic], lang: Lang) -> String {
-    let line = errors[0].line + 1;
-    let message = errors[0].message(lang);
-    match errors.len() - 1 {
-        0 => say!(lang, zh: "第{line}行：{message}", en: "line {line}: {message}"),
-        more => say!(lang,
-            zh: "第{line}行：{message}（另有{more}处）",
-            en: "line {line}: {message} (and {more} more)"),
+/// Says why none of these kinds of input takes a flag of the search, and what to do instead.
+fn only_for_searches(flag: &str, kinds: &[Kind], lang: Lang) -> String {
+    let mut why = say!(lang,
+        zh: "在check里，{flag}只用于程序和SQL脚本，而这里没有。",
+        en: "in `check`, {flag} is only for programs and SQL scripts, and there is none here.");
+    if kinds.contains(&Kind::Timeline) {
+        why += &say!(lang,
+            zh: "时间线只按写好的顺序运行一次。要试遍所有顺序，请用fencelab explore。",
+            en: " A timeline is run once, as it's written. To try every order, use `fencelab explore`.");
     }
+    if kinds.iter().any(|kind| matches!(kind, Kind::Page | Kind::Level | Kind::Lessons)) {
+        why += &say!(lang,
+            zh: "页面、关卡和课程按它们自己写明的假设检查。",
+            en: " Pages, levels and lessons are checked under the assumptions that they state themselves.");
+    }
+    why
 }

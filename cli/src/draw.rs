@@ -2,11 +2,14 @@
 
 use crate::{Answer, Theme, files};
 use fencelab::{
+    program, say,
     verdict::Headline,
     wording::{self, Lang},
 };
 use fencelab_diagram::{
+    controls::pick_slider,
     paint,
+    story::Story,
     svg::{self, markup, stand_alone},
 };
 use roxmltree::{Document, ParsingOptions};
@@ -66,6 +69,12 @@ pub fn file(
         Ok(document) => document.timeline().into_owned(),
         Err(answer) => return answer,
     };
+    if has_slider && !can_have_slider(parsed.text()) {
+        let what = say!(lang,
+            zh: "--slider需要一个可以改变的时间，例如暂停的长度，可是这里没有",
+            en: "--slider needs a time that it can change, such as the length of a pause, and this text has none");
+        return Answer::failure(files::about(file, &what, lang));
+    }
     let run = fencelab::run(&parsed.timeline);
     let title = wording::headline(&Headline::of(&parsed, &run), &parsed.timeline.cast, lang);
     let theme = match theme {
@@ -82,6 +91,10 @@ pub fn file(
         Some(Ok(())) => Answer::new(String::new(), 0),
         Some(Err(error)) => Answer::failure(error),
     }
+}
+
+fn can_have_slider(text: &str) -> bool {
+    pick_slider(&Story::of_document(&program::Document::parse(text))).handle().is_some()
 }
 
 /// Whether writing there destroys nothing but a picture. The content decides, not the name.

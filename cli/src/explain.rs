@@ -1,12 +1,13 @@
 //! `explain`: explains a diagnostic code with an example, which is parsed on the spot.
 
-use crate::{Answer, UNREADABLE, examples::example, report, sql};
+use crate::{Answer, examples::example, output::Output, report, sql};
 use fencelab::{
     program::Document,
+    say,
     timeline::{self, Code, Problem},
     wording::Lang,
 };
-use std::{fmt::Write as _, path::Path};
+use std::path::Path;
 
 /// Explains a code.
 pub fn code(text: &str, lang: Lang) -> Answer {
@@ -15,11 +16,11 @@ pub fn code(text: &str, lang: Lang) -> Answer {
         return Answer::new(sql::explain(script, lang), 0);
     }
     let Ok(code) = wanted.parse() else {
-        return Answer { out: String::new(), err: unknown(text, lang), status: UNREADABLE };
+        return Answer::failure(unknown(text, lang));
     };
     let out = match example(code) {
         Some(example) => explanation(code, &example, lang),
-        None => of_limit(code, lang),
+        None => of_limit(code, lang).into(),
     };
     Answer::new(out, 0)
 }
@@ -29,17 +30,23 @@ pub fn all(lang: Lang) -> Answer {
     Answer::new(list(lang), 0)
 }
 
-fn explanation(code: Code, example: &Document, lang: Lang) -> String {
-    let mut out = report::diagnostics(example, Path::new("example.tl"), lang);
+fn explanation(code: Code, example: &Document, lang: Lang) -> Output {
+    let mut out = Output::default();
+    for diagnostic in &example.diagnostics {
+        out.push_diagnostic(report::excerpt(
+            diagnostic,
+            &example.parsed,
+            Path::new("example.tl"),
+            lang,
+        ));
+    }
     let found = example.diagnostics.iter().find(|it| it.code() == code);
     if let Some(fix) = found.and_then(|it| it.fix.as_ref()) {
         let mended = fix.apply(example.parsed.text());
-        let _ = match lang {
-            Lang::Zh => writeln!(out, "改正后：\n\n{}", mended.trim_end()),
-            Lang::En => writeln!(out, "Fixed:\n\n{}", mended.trim_end()),
-        };
+        let mended = mended.trim_end();
+        out += say!(lang, zh: "\n改正后：\n\n{mended}\n", en: "\nFixed:\n\n{mended}\n").as_str();
     }
-    out.trim_end().to_owned() + "\n"
+    out
 }
 
 /// Explains a limit. Any example would be too long to show.

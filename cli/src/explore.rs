@@ -22,7 +22,7 @@ pub const STOPPED: u8 = 3;
 const NOTHING_TO_BREAK: u8 = 4;
 
 /// What to assume, and how far to go.
-#[derive(clap::Args)]
+#[derive(Clone, clap::Args)]
 pub struct Assumptions {
     /// Assume that no pause and no message outlasts a lease
     #[arg(long)]
@@ -40,11 +40,11 @@ pub struct Assumptions {
     #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = fault_kind())]
     fault_kinds: Vec<FaultKind>,
     /// Of these faults, only try those of clients and messages: the lock service and the stores never fail
-    #[arg(long, conflicts_with = "fault_kinds")]
+    #[arg(long, requires = "faults", conflicts_with = "fault_kinds")]
     only_clients_fail: bool,
-    /// Stop after this many states or, with --on, orders
-    #[arg(long, default_value_t = Options::default().states_max)]
-    states: u32,
+    /// Stop after this many states or, with --on, orders [default: 1000000]
+    #[arg(long)]
+    states: Option<u32>,
 }
 
 fn fault_kind() -> impl TypedValueParser<Value = FaultKind> {
@@ -52,6 +52,35 @@ fn fault_kind() -> impl TypedValueParser<Value = FaultKind> {
 }
 
 impl Assumptions {
+    /// The names of the flags that were given.
+    pub fn given(&self) -> impl Iterator<Item = &'static str> {
+        let flags = [
+            ("--short-pauses", self.short_pauses),
+            ("--clocks-differ", self.clocks_differ),
+            ("--out-of-order", self.out_of_order),
+            ("--faults", self.faults.is_some()),
+            ("--fault-kinds", !self.fault_kinds.is_empty()),
+            ("--only-clients-fail", self.only_clients_fail),
+            ("--states", self.states.is_some()),
+        ];
+        flags.into_iter().filter_map(|(flag, is_given)| is_given.then_some(flag))
+    }
+
+    /// The same, with this limit unless `--states` was given.
+    pub fn or_states(&self, states: u32) -> Self {
+        Self { states: self.states.or(Some(states)), ..self.clone() }
+    }
+
+    /// Refuses a search of a timeline that would try no fault, although faults were asked for.
+    pub fn fit_timeline(&self, lang: Lang) -> Result<(), String> {
+        if self.fault_kinds != [FaultKind::RequestLost] {
+            return Ok(());
+        }
+        Err(say!(lang,
+            zh: "--fault-kinds request-lost只用于程序：时间线里的客户端不会对丢失的写入作出反应",
+            en: "--fault-kinds request-lost is only for programs, since a timeline's client can't react to a lost write"))
+    }
+
     /// The explorer that makes them.
     pub fn explorer(&self) -> Explorer {
         let names_kinds = !self.fault_kinds.is_empty();
@@ -61,7 +90,7 @@ impl Assumptions {
             in_order: !self.out_of_order,
             faults: self.faults.unwrap_or(names_kinds.into()),
             only_clients_fail: self.only_clients_fail,
-            states_max: self.states,
+            states_max: self.states.unwrap_or(Options::default().states_max),
         });
         if names_kinds { explorer.only(&self.fault_kinds) } else { explorer }
     }
@@ -86,7 +115,7 @@ impl Assumptions {
             faults: self.explorer().options().faults,
             crashes: is_tried(FaultKind::Crash),
             lost_answers: is_tried(FaultKind::ReplyLost),
-            states_max: self.states,
+            states_max: self.explorer().options().states_max,
             ..Settings::default()
         })
     }
@@ -131,7 +160,7 @@ pub fn file(
     };
     let server = match flags.server(lang) {
         Ok(server) => server,
-        Err(why) => return Answer::failure(why),
+        Err(why) => return Answer::failure(format!("fencelab: {why}\n")),
     };
     if sql::is_sql(file, &text) {
         let settings =
@@ -149,6 +178,17 @@ pub fn file(
         Ok(document) => document,
         Err(answer) => return answer,
     };
+    if !document.is_program
+        && let Err(why) = assumptions.fit_timeline(lang)
+    {
+        return Answer::failure(files::about(file, &why, lang));
+    }
+    if policies && document.parsed.timeline.stores.is_empty() {
+        let why = say!(lang,
+            zh: "--policies试的是存储的规则，可是这里没有存储",
+            en: "--policies tries the rules of a store, and this text has no store");
+        return Answer::failure(files::about(file, &why, lang));
+    }
     let warnings = report::warnings(&document, file, lang);
     let parsed = document.parsed;
     let explorer = assumptions.explorer();

@@ -1,20 +1,22 @@
 //! `grade`: checks students' files and links against an exercise, and prints CSV (docs/homework.md).
 
 use crate::{
-    Answer, UNMET, check,
+    Answer, UNMET,
     explore::{self, Assumptions},
     files,
 };
-use fencelab::{explore::Explorer, say, wording::Lang};
+use fencelab::{explore::Explorer, program::is_program, say, wording::Lang};
 use fencelab_homework::{Exercise, GradeKind, Options, SqlAssignment};
 use fencelab_lesson::{grader::Assignment, holds};
 use fencelab_site::{LevelExercise, Problem};
 use std::path::{Path, PathBuf};
 
+/// Lower than for `explore`, since it applies to each submission.
+const STATES_MAX: u32 = 100_000;
+
 /// What to grade, and how.
 #[derive(clap::Args)]
-// Lower than for `explore`: it applies to each submission.
-#[command(mut_arg("states", |flag| flag.default_value("100000").help("Stop after this many states, in each submission")))]
+#[command(mut_arg("states", |flag| flag.help(format!("Stop after this many states, in each submission [default: {STATES_MAX}]"))))]
 pub struct Arguments {
     /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge (its file, or one of our ids, such as sql-price), a program or timeline, or an SQL script
     exercise: PathBuf,
@@ -69,7 +71,7 @@ fn try_all(arguments: &Arguments, lang: Lang) -> Result<Answer, String> {
     let status = status(&report.kinds);
     let summary = report.summary;
     let Some(path) = output else {
-        return Ok(Answer { out: report.csv, err: summary, status });
+        return Ok(Answer { out: report.csv.into(), err: summary.into(), status });
     };
     let name = files::name(path);
     Ok(Answer::new(say!(lang, zh: "{name}：{summary}", en: "{name}: {summary}"), status))
@@ -92,19 +94,18 @@ fn read_exercise(
     assumptions: &Assumptions,
     lang: Lang,
 ) -> Result<Exercise, String> {
-    let explorer = assumptions.explorer();
+    let explorer = assumptions.or_states(STATES_MAX).explorer();
     let refuse = |why: String| files::about(path, &why, lang);
     let as_on_its_page = || {
-        let assumes = fencelab::explore::Options { states_max: 0, ..explorer.options() }
-            != fencelab::explore::Options { states_max: 0, ..Default::default() };
-        if assumes || !keep.is_empty() {
+        let flag = assumptions.given().next().or((!keep.is_empty()).then_some("--keep"));
+        if let Some(flag) = flag {
             return Err(refuse(say!(lang,
-                zh: "课程里的题按页面的规则评分，--keep和各种假设只用于.tl文件",
-                en: "a question is graded as on its page; --keep and assumptions are for .tl files")));
+                zh: "课程里的题按页面的规则评分，{flag}只用于文件形式的题目（.tl或.sql）",
+                en: "a question is graded as on its page, so {flag} is only for an exercise in a .tl or .sql file")));
         }
         Ok(())
     };
-    let list = |problem| check::list(&[problem], lang);
+    let list = |problem: Problem| problem.in_lang(lang) + "\n";
     let exercise = if let Some(level) = level_at(path) {
         let level = level.map_err(list)?;
         as_on_its_page()?;
@@ -145,8 +146,19 @@ fn of_file(
     assumptions: &Assumptions,
     lang: Lang,
 ) -> Result<Exercise, String> {
+    let limited = assumptions.or_states(STATES_MAX);
     if !crate::sql::is_sql(path, &text) {
-        let assignment = Assignment::new(&text, keep, assumptions.explorer(), lang)?;
+        let assignment = Assignment::new(&text, keep, limited.explorer(), lang)?;
+        if !assignment.uses_explorer()
+            && let Some(flag) = assumptions.given().next()
+        {
+            return Err(say!(lang,
+                zh: "{flag}在这里不起作用：这道题要学生复现问题，每份答案只运行一次",
+                en: "{flag} has no effect here: the exercise is to break a timeline, so each answer is run once"));
+        }
+        if !is_program(&text) {
+            assumptions.fit_timeline(lang)?;
+        }
         return Ok(Exercise::File(Box::new(assignment)));
     }
     if !keep.is_empty() {
@@ -155,7 +167,7 @@ fn of_file(
             en: "--keep isn't for SQL scripts: the setup, the workers and the result are always the exercise's"));
     }
     let exercise = Box::new(fencelab_sql::Exercise::read(&text));
-    Ok(Exercise::Sql(SqlAssignment::new(text, exercise, assumptions.for_sql(lang)?, lang)?))
+    Ok(Exercise::Sql(SqlAssignment::new(text, exercise, limited.for_sql(lang)?, lang)?))
 }
 
 /// The level in this file, or ours with this id. A file or a lesson of that name comes first.

@@ -9,17 +9,20 @@ mod explore;
 mod fmt;
 mod grade;
 mod json;
+mod message;
 mod new;
+mod output;
 mod report;
 mod served;
 mod site;
 mod sql;
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
-use fencelab::{printable::visible, program::Document, say, time::Ms, wording::Lang};
+use fencelab::{program::Document, say, time::Ms, wording::Lang};
 use fencelab_files as files;
+use fencelab_site::Problem;
+use output::Output;
 use std::{
-    io::{IsTerminal, Write},
     path::{Path, PathBuf},
     process::ExitCode,
 };
@@ -64,20 +67,24 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Run many timelines, and print one line for each: are its expectations met? Or check the quizzes and
-    /// timelines in Markdown, or a folder of lessons: timelines, answer keys, links
+    /// Check timelines, programs, SQL scripts, pages of Markdown and lessons, and print every mistake
     ///
-    /// A program is checked in every order, and so are an SQL script (.sql), a level (.toml) and its patches.
+    /// A timeline is run once. A program, an SQL script (.sql) and a level (.toml) are tried in every order. A folder is
+    /// searched for what is ours, except in hidden and git-ignored files, node_modules and target.
+    ///
     /// Exit status: 0 if all expectations are met, 1 if one isn't, a program or script is broken, a key is wrong or a
-    /// lesson has a mistake, 2 if a file can't be read or the server can't be used, 3 if a search stopped early, 4 if a
-    /// text isn't proved safe.
+    /// lesson has a mistake, 2 if a file can't be read, there's nothing to check or the server can't be used, 3 if a
+    /// search stopped early, 4 if a text isn't proved safe.
     #[command(
-        after_help = "Examples: fencelab check *.tl\n          fencelab check NOTES.md\n          fencelab check my-lessons\n          fencelab check queries/*.sql --on mysql://root@127.0.0.1:3306"
+        after_help = "Examples: fencelab check .\n          fencelab check docs designs --json\n          fencelab check my-lessons\n          fencelab check queries --on mysql://root@127.0.0.1:3306"
     )]
     Check {
-        /// The timelines, programs, SQL scripts, levels, pages of Markdown, or folders of lessons
+        /// The files, or folders to search
         #[arg(required = true)]
-        files: Vec<PathBuf>,
+        paths: Vec<PathBuf>,
+        /// Print the results and all mistakes as JSON
+        #[arg(long)]
+        json: bool,
         #[command(flatten, next_help_heading = "For programs and SQL scripts")]
         assumptions: explore::Assumptions,
         #[command(flatten)]
@@ -114,13 +121,13 @@ enum Command {
     ///
     /// Files are changed in place. Standard input goes to standard output. Lines with errors stay as
     /// they are, and so does a whole program with one.
-    /// Exit status: 0; with --check, 1 if a file would change; 2 if a file can't be opened.
+    /// Exit status: 0; with --check, 1 if a file would change; 2 if a file can't be opened or, with --check, has an error.
     #[command(after_help = "Example: fencelab fmt --check lessons/*/*.tl")]
     Fmt {
         /// The timelines or programs
         #[arg(required = true)]
         files: Vec<PathBuf>,
-        /// Change nothing, but list the files that would change
+        /// Change nothing, but list the files that would change, and fail on a file with an error
         #[arg(long)]
         check: bool,
         #[command(flatten)]
@@ -260,18 +267,28 @@ enum Theme {
 
 /// Text for standard output and standard error, and the exit status.
 struct Answer {
-    out: String,
-    err: String,
+    out: Output,
+    err: Output,
     status: u8,
 }
 
 impl Answer {
-    fn new(out: String, status: u8) -> Self {
-        Self { out, err: String::new(), status }
+    fn new(out: impl Into<Output>, status: u8) -> Self {
+        Self { out: out.into(), err: Output::default(), status }
     }
 
-    fn failure(err: String) -> Self {
-        Self { out: String::new(), err, status: UNREADABLE }
+    /// The first line says what's wrong, and has colour. Any others are advice.
+    fn failure(why: String) -> Self {
+        let (first, rest) = why.split_at(why.find('\n').unwrap_or(why.len()));
+        let mut err = Output::default();
+        err.push_styled(output::ERROR, first);
+        err += rest;
+        Self { out: Output::default(), err, status: UNREADABLE }
+    }
+
+    /// The failure of a command for lessons.
+    fn of_problem(problem: Problem, lang: Lang) -> Self {
+        Self::failure(problem.in_lang(lang) + "\n")
     }
 }
 
@@ -291,7 +308,7 @@ fn main() -> ExitCode {
         let why = say!(language_of_the_terminal(),
             zh: "服务器的地址要写在--on后面",
             en: "a server's address goes after --on");
-        let _ = writeln!(std::io::stderr().lock(), "fencelab: {why}");
+        Answer::failure(format!("fencelab: {why}\n")).err.eprint();
         return ExitCode::from(UNREADABLE);
     }
     let answer = match Arguments::parse().command {
@@ -300,8 +317,8 @@ fn main() -> ExitCode {
             answer
         }
         Command::Run { file, language, json } => run(&file, language.chosen(), json),
-        Command::Check { files, assumptions, server, language } => {
-            check::files(&files, &assumptions, &server, language.chosen())
+        Command::Check { paths, json, assumptions, server, language } => {
+            check::paths(&paths, &assumptions, &server, json, language.chosen())
         }
         Command::Explore { file, assumptions, server, policies, language, json } => {
             explore::file(&file, &assumptions, &server, (policies, json), language.chosen())
@@ -330,29 +347,14 @@ fn main() -> ExitCode {
         Command::Notices => Answer::new(NOTICES.to_owned(), 0),
         Command::Completions { shell } => completions(shell),
     };
-    // If standard error can't be written, there's nowhere left to report that.
-    let _ = std::io::stderr().lock().write_all(visible(&answer.err).as_bytes());
-    // Output for a file or another program isn't changed.
-    let out = match std::io::stdout().is_terminal() {
-        true => visible(&answer.out),
-        false => answer.out,
-    };
-    match print(&out) {
+    answer.err.eprint();
+    match answer.out.print() {
         Ok(()) => ExitCode::from(answer.status),
         Err(error) => {
             let why = files::reason(&error, language_of_the_terminal());
-            let _ = writeln!(std::io::stderr().lock(), "fencelab: {why}");
+            Answer::failure(format!("fencelab: {why}\n")).err.eprint();
             ExitCode::from(UNREADABLE)
         }
-    }
-}
-
-/// A closed pipe (`fencelab run … | head`) isn't an error; a full disk is.
-fn print(out: &str) -> std::io::Result<()> {
-    let mut stdout = std::io::stdout().lock();
-    match stdout.write_all(out.as_bytes()).and_then(|()| stdout.flush()) {
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(error),
-        _ => Ok(()),
     }
 }
 
@@ -379,24 +381,24 @@ fn run(file: &Path, lang: Lang, json: bool) -> Answer {
     };
     let parsed = document.timeline();
     let run = fencelab::run(&parsed.timeline);
-    let output = match json {
-        true => json::run(&document, &parsed, &run, lang),
-        false => {
-            report::diagnostics(&document, file, lang)
-                + &report::run(&parsed, &run, document.is_program, lang)
-        }
+    let output = if json {
+        json::run(&document, &parsed, &run, lang).into()
+    } else {
+        let mut output = report::diagnostics(&document, file, lang);
+        output += report::run(&parsed, &run, document.is_program, lang);
+        output
     };
     // The JSON is about the timeline that a program became.
     let mut err = if json && document.is_program {
         report::warnings(&document, file, lang)
     } else {
-        String::new()
+        Output::default()
     };
     if document.is_program && run.end == Ms::MAX {
         let why = say!(lang,
             zh: "这次运行到了24h，时间线到此为止，租约和任务都被截短，后面的结果不作数。explore没有这个限制",
             en: "this run reaches 24 h, where a timeline ends and cuts leases and jobs short, so what follows means nothing; `explore` has no such limit");
-        err += &files::about(file, &why, lang);
+        err += files::about(file, &why, lang).as_str();
     }
     Answer { out: output, err, status: if run.all_passed() { 0 } else { UNMET } }
 }

@@ -1,6 +1,6 @@
 //! `new`: makes a folder of lessons with a first one, which is one Markdown file, or with a copy of one of ours.
 
-use crate::{Answer, check::list, files};
+use crate::{Answer, files};
 use fencelab::wording::Lang;
 use fencelab_site::{LessonCopy, copy_lesson};
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ pub fn lessons(folder: &Path, lang: Lang) -> Answer {
 pub fn copy(lesson: &str, folder: &Path, only: Option<Lang>, lang: Lang) -> Answer {
     let LessonCopy { id, langs, files: all, .. } = match copy_lesson(lesson, folder, only) {
         Ok(copy) => copy,
-        Err(problem) => return Answer::failure(list(&[problem], lang)),
+        Err(problem) => return Answer::of_problem(problem, lang),
     };
     let prose: Vec<_> = langs.iter().map(|it| format!("{}.md", it.as_tag())).collect();
     let copy = files::name(&folder.join(id));

@@ -1,11 +1,11 @@
 //! `learn`, `serve` and `build`: lessons as a site.
 
-use crate::{Answer, UNMET, check::list, files, served::Served};
-use fencelab::{printable::visible, wording::Lang};
+use crate::{Answer, UNMET, UNREADABLE, files, message::list, output::Output, served::Served};
+use fencelab::{say, wording::Lang};
 use fencelab_lesson::bilingual;
 use fencelab_server::{WATCH_PAUSE, changes};
 use fencelab_site::{Author, Bundle, Place, Plan, Problem};
-use std::{convert::Infallible, io::Write, path::Path, thread};
+use std::{convert::Infallible, path::Path, thread};
 
 /// The files that pages load, by name. `build.rs` says when there are none.
 static BUNDLE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
@@ -15,31 +15,33 @@ pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> A
     let out = output.map_or_else(|| lessons.join("site"), Path::to_owned);
     let plan = match plan(Author::of(lessons), base, false) {
         Ok(plan) => plan,
-        Err(problem) => return Answer::failure(list(&[problem], lang)),
+        Err(problem) => return Answer::of_problem(problem, lang),
     };
     let problems = fencelab_site::problems(lessons, plan.author);
-    let err = list(&problems, lang);
-    if !problems.iter().all(Problem::is_warning) {
-        return Answer { out: String::new(), err, status: UNMET };
+    let has_errors = !problems.iter().all(Problem::is_warning);
+    let mut err = list(problems, lang);
+    if has_errors {
+        return Answer { out: Output::default(), err, status: UNMET };
     }
     if let Err(problem) = fencelab_site::build(lessons, &out, &plan) {
-        return Answer::failure(err + &list(&[problem], lang));
+        err += list([problem], lang);
+        return Answer { out: Output::default(), err, status: UNREADABLE };
     }
     let out = files::name(&out);
     let told = match lang {
         Lang::Zh => format!("网站在{out}里，可以放到任何网站空间上。\n"),
         Lang::En => format!("The site is in {out}, ready for any web server.\n"),
     };
-    Answer { out: told, err, status: 0 }
+    Answer { out: told.into(), err, status: 0 }
 }
 
 /// Serves this project's course until it's stopped.
 pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
-    let failure = |problem| Answer::failure(list(&[problem], lang));
+    let failure = |problem| Answer::of_problem(problem, lang);
     let plan = plan(Author::Project, "/", false).map_err(failure)?;
     let served = Served::start(port, lang)?;
     if port != 0 && !served.address.ends_with(&format!(":{port}")) {
-        tell(&match lang {
+        tell(match lang {
             Lang::Zh => format!(
                 "端口{port}已被占用，改用后面空闲的端口。学习进度按端口分开保存，这里看不到{port}上的进度。\n"
             ),
@@ -48,17 +50,16 @@ pub fn learn(port: u16, lang: Lang) -> Result<Infallible, Answer> {
             ),
         });
     }
-    tell(match lang {
-        Lang::Zh => "正在生成课程，需要几秒钟……\n",
-        Lang::En => "Making the course, which takes some seconds…\n",
-    });
+    tell(say!(lang,
+        zh: "正在生成课程，需要几秒钟……\n",
+        en: "Making the course, which takes some seconds…\n"));
     fencelab_site::unpack_course(&served.folder.path().join("course"))
         .and_then(|lessons| fencelab_site::build(&lessons, &served.out, &plan))
         .map_err(failure)?;
     served.open();
     let front = format!("{}/{}/", served.address, lang.as_tag());
     let manual = format!("{}/en/manual/", served.address);
-    tell(&match lang {
+    tell(match lang {
         Lang::Zh => format!(
             "用浏览器打开 {front} （按Ctrl+C停止）\n从那里复制的链接和嵌入代码，只在这台电脑上有效。\n手册（英文）：{manual}\n"
         ),
@@ -78,7 +79,7 @@ pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Result<Infallible, Answer
         return Err(Answer::failure(files::about(lessons, &files::reason(&error, lang), lang)));
     }
     let plan = plan(Author::of(lessons), "/", true)
-        .map_err(|problem| Answer::failure(list(&[problem], lang)))?;
+        .map_err(|problem| Answer::of_problem(problem, lang))?;
     let served = Served::start(port, lang)?;
     let mut seen = None;
     loop {
@@ -87,19 +88,19 @@ pub fn serve(lessons: &Path, port: u16, lang: Lang) -> Result<Infallible, Answer
             seen = Some(now);
             let report = again(lessons, &served.out, &plan, &served.address, lang);
             served.open();
-            tell(&report);
+            tell(report);
         }
         thread::sleep(WATCH_PAUSE);
     }
 }
 
-fn tell(text: &str) {
+fn tell(text: impl Into<Output>) {
     // If nobody reads it, the pages are still served.
-    let _ = std::io::stdout().lock().write_all(visible(text).as_bytes());
+    let _ = text.into().print();
 }
 
 /// Builds the site again. Returns what's wrong, and where the pages are.
-fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> String {
+fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> Output {
     let built = fencelab_site::build(lessons, out, plan);
     let state = match (&built, out.exists(), lang) {
         (Ok(()), _, Lang::Zh) => format!("课程在{address}（按Ctrl+C停止）"),
@@ -117,7 +118,10 @@ fn again(lessons: &Path, out: &Path, plan: &Plan, address: &str, lang: Lang) -> 
         Ok(()) => fencelab_site::problems(lessons, plan.author),
         Err(problem) => vec![problem],
     };
-    format!("\n{}{state}\n", list(&problems, lang))
+    let mut out = Output::from("\n".to_owned());
+    out += list(problems, lang);
+    out += format!("{state}\n").as_str();
+    out
 }
 
 fn plan(author: Author, base: &str, live: bool) -> Result<Plan, Problem> {

@@ -3,9 +3,13 @@
 pub mod server;
 mod table;
 
-use crate::{Answer, UNREADABLE, explore, files};
-use annotate_snippets::{Level, Origin, Renderer};
-use fencelab::{say, wording::Lang};
+use crate::{
+    Answer, UNREADABLE, explore, files,
+    message::{Message, Severity},
+    output::Output,
+};
+use annotate_snippets::{Group, Level, Origin};
+use fencelab::{printable::visible, say, wording::Lang};
 use fencelab_sql::{
     EventKind, Exercise, Mistake, Report, Script, Settings, Sqlite, json,
     server::NoReport,
@@ -81,14 +85,14 @@ impl<'s> Checker<'s> {
     }
 
     /// Adds to `err` what is left on the server.
-    fn check(self, text: &str, err: &mut String, lang: Lang) -> Checked {
+    fn check(self, text: &str, err: &mut Output, lang: Lang) -> Checked {
         let Some(server) = self.server else {
             let report = check(&Exercise::read(text), None, self.settings);
             return report.map(Box::new).map_or_else(Checked::Mistake, Checked::Report);
         };
         let outcome = server.check(text, self.settings, lang);
         if let Some(statements) = &outcome.left_behind {
-            *err += &server.left_behind(statements, lang);
+            *err += server.left_behind(statements, lang).as_str();
         }
         match outcome.report {
             Ok(report) => Checked::Report(Box::new(report)),
@@ -99,36 +103,50 @@ impl<'s> Checker<'s> {
 
     /// The answer, with an example if there is one.
     pub fn explore(self, file: &Path, text: &str, as_json: bool, lang: Lang) -> Answer {
-        let mut err = String::new();
+        let mut err = Output::default();
         let checked = self.check(text, &mut err, lang);
-        let mut out = match &checked {
-            Checked::Report(report) if as_json => json::report(report, lang),
-            Checked::Report(report) => paragraphs(report, lang).join("\n"),
-            Checked::Mistake(mistake) if as_json => json::unreadable(mistake, lang),
+        let mut out = Output::default();
+        match &checked {
+            Checked::Report(report) if as_json => out = json::report(report, lang).into(),
+            Checked::Report(report) => out = paragraphs(report, lang).join("\n").into(),
+            Checked::Mistake(mistake) if as_json => out = json::unreadable(mistake, lang).into(),
             Checked::Mistake(mistake) => {
-                let all: Vec<_> = mistake.all().map(|one| diagnostic(one, file, lang)).collect();
-                all.join("\n")
+                for (index, one) in mistake.all().enumerate() {
+                    if index > 0 {
+                        out += "\n";
+                    }
+                    out.push_diagnostic(diagnostic(one, file, lang));
+                }
             }
-            Checked::Refusal(why) => {
-                err += &format!("fencelab: {why}\n");
-                String::new()
-            }
-        };
+            Checked::Refusal(why) => err += Answer::failure(format!("fencelab: {why}\n")).err,
+        }
         if !as_json && self.server.is_none() && checked.needs_server() {
-            out += &ask_a_server(file, lang);
+            out += ask_a_server(file, lang).as_str();
         }
         Answer { out, err, status: self.status(&checked) }
     }
 
-    /// The exit status, and the answer on one line. Adds to `err` what is left on the server.
-    pub fn check_line(self, text: &str, err: &mut String, lang: Lang) -> (u8, String) {
+    /// The exit status, and the answer on one line or else each mistake. Adds to `err` what is left on the server.
+    pub fn messages(
+        self,
+        file: &Path,
+        text: &str,
+        err: &mut Output,
+        lang: Lang,
+    ) -> (u8, Vec<Message>) {
         let checked = self.check(text, err, lang);
         let status = self.status(&checked);
-        match checked {
-            Checked::Report(report) => (status, wording::answer(&report, lang)),
-            Checked::Mistake(mistake) => (status, mistake.on_one_line(lang)),
-            Checked::Refusal(why) => (status, why),
-        }
+        let of_mistake = |mistake: &Mistake| Message {
+            code: Some(mistake.code()),
+            help: Some(mistake.help(lang)),
+            ..Message::new(Severity::Error, mistake.message(lang)).at(file, mistake.line)
+        };
+        let says = match checked {
+            Checked::Mistake(mistake) => return (status, mistake.all().map(of_mistake).collect()),
+            Checked::Report(report) => wording::answer(&report, lang),
+            Checked::Refusal(why) => why,
+        };
+        (status, vec![Message::of_status(status, says).in_file(file)])
     }
 
     fn status(self, checked: &Checked) -> u8 {
@@ -187,19 +205,20 @@ fn ask_a_server(file: &Path, lang: Lang) -> String {
 }
 
 /// One of the [`EXAMPLES`], with its mistake.
-pub fn explain(script: &str, lang: Lang) -> String {
+pub fn explain(script: &str, lang: Lang) -> Output {
     let text = format!("CREATE TABLE job (id int, done int);\n-- worker A, B: id = 7\n{script};\n");
     let told = Checker::default().explore(Path::new("example.sql"), &text, false, lang);
-    format!("{text}\n{}", told.out)
+    let mut out = Output::from(text + "\n");
+    out += told.out;
+    out
 }
 
-fn diagnostic(mistake: &Mistake, file: &Path, lang: Lang) -> String {
+fn diagnostic(mistake: &Mistake, file: &Path, lang: Lang) -> Group<'static> {
     let (error, help) = match lang {
         Lang::Zh => (Level::ERROR.with_name("错误"), Level::HELP.with_name("帮助")),
         Lang::En => (Level::ERROR, Level::HELP),
     };
-    let title = error.primary_title(mistake.message(lang)).id(mistake.code());
+    let title = error.primary_title(visible(&mistake.message(lang))).id(mistake.code());
     let place = Origin::path(files::name(file)).line(mistake.line as usize);
-    Renderer::plain().render(&[title.element(place).element(help.message(mistake.help(lang)))])
-        + "\n"
+    title.element(place).element(help.message(visible(&mistake.help(lang))))
 }

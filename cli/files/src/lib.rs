@@ -16,7 +16,15 @@ use std::{
 /// # Errors
 /// Names the file and says why it can't be opened, that it's too long, or where it can't be decoded.
 pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
-    text(file, &bytes(file, lang)?, fencelab_decode::text, lang)
+    read_or_reason(file, lang).map_err(|why| about(file, &why, lang))
+}
+
+/// As [`read`], for a caller that names the file itself.
+///
+/// # Errors
+/// Only the reason.
+pub fn read_or_reason(file: &Path, lang: Lang) -> Result<String, String> {
+    text(&bytes_or_reason(file, lang)?, fencelab_decode::text, lang)
 }
 
 /// The bytes of a file, or of standard input for `-`.
@@ -24,17 +32,20 @@ pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
 /// # Errors
 /// Names the file and says why it can't be opened, or that it's too long.
 pub fn bytes(file: &Path, lang: Lang) -> Result<Vec<u8>, String> {
+    bytes_or_reason(file, lang).map_err(|why| about(file, &why, lang))
+}
+
+fn bytes_or_reason(file: &Path, lang: Lang) -> Result<Vec<u8>, String> {
     let read = match is_standard_input(file) {
         true => up_to_the_limit(io::stdin().lock()),
         false => File::open(file).and_then(up_to_the_limit),
     };
-    let bytes = read.map_err(|error| about(file, &reason(&error, lang), lang))?;
+    let bytes = read.map_err(|error| reason(&error, lang))?;
     if bytes.len() > TEXT_BYTES_MAX {
-        let why = match lang {
+        return Err(match lang {
             Lang::Zh => format!("文本太长，最多{TEXT_BYTES_MAX}字节"),
             Lang::En => format!("the text is too long; at most {TEXT_BYTES_MAX} bytes"),
-        };
-        return Err(about(file, &why, lang));
+        });
     }
     Ok(bytes)
 }
@@ -44,16 +55,15 @@ pub fn bytes(file: &Path, lang: Lang) -> Result<Vec<u8>, String> {
 /// # Errors
 /// Names the file and its likely encoding.
 pub fn unicode_text(file: &Path, bytes: &[u8], lang: Lang) -> Result<String, String> {
-    text(file, bytes, fencelab_decode::unicode_text, lang)
+    text(bytes, fencelab_decode::unicode_text, lang).map_err(|why| about(file, &why, lang))
 }
 
 fn text(
-    file: &Path,
     bytes: &[u8],
     decode: fn(&[u8]) -> Result<String, DecodeError>,
     lang: Lang,
 ) -> Result<String, String> {
-    let text = decode(bytes).map_err(|error| about(file, &error.message(lang), lang))?;
+    let text = decode(bytes).map_err(|error| error.message(lang))?;
     // Spans in JSON count the bytes of a UTF-8 file, with its byte order mark.
     let mark = "\u{feff}";
     Ok(if bytes.starts_with(mark.as_bytes()) { [mark, &text].concat() } else { text })

@@ -1,12 +1,18 @@
 //! Checks the quizzes and the timelines in a page of Markdown.
 
-use super::{text_line, worse};
-use crate::{Answer, UNMET, UNREADABLE, files, sql};
+use super::{
+    log::{Log, worse},
+    timeline,
+};
+use crate::{
+    UNMET, UNREADABLE, files,
+    message::{Message, Severity},
+};
 use fencelab::{
     explore::{Explorer, Options},
-    printable::visible,
     program::Document,
     say,
+    timeline::has_timeline_line,
     wording::Lang,
 };
 use fencelab_diagram::controls::element_setup;
@@ -16,26 +22,44 @@ use fencelab_quiz::{
 };
 use std::path::Path;
 
-/// Whether a file is such a page. A timeline or a script may have been saved under that ending, too.
-pub fn is_page(file: &Path, text: &str) -> bool {
-    let ending = file.extension().unwrap_or_default().to_ascii_lowercase();
-    let is_markdown = ["md", "markdown", "mdx"].iter().any(|own| ending == *own);
-    let is_ours = |code: &CodeBlock| BlockKind::of(&code.fence, &code.text).is_some();
-    let is_something_else = || sql::is_sql(file, text) || Document::parse(text).is_readable();
-    is_markdown && (code_blocks(text).iter().any(is_ours) || !is_something_else())
+/// Whether a file's name is that of a page.
+pub fn is_markdown(file: &Path) -> bool {
+    ["md", "markdown", "mdx"].contains(&files::extension(file).as_str())
 }
 
-/// Adds at least one line for each of the page's blocks to the answer. Returns whether there is such a block.
-pub fn check(file: &Path, text: &str, answer: &mut Answer, lang: Lang) -> bool {
-    let mut page = Page { name: files::name(file), answer, lang };
-    let stray = stray_fences(text);
-    page.refuse(0, &stray);
+/// Whether a file is a page. A timeline or a program may have been saved under that ending, too.
+pub fn is_page(file: &Path, text: &str) -> bool {
+    // A page with only headings is a readable timeline too, made of comments.
+    let is_something_else = || {
+        let document = Document::parse(text);
+        document.is_readable() && (document.is_program || has_timeline_line(text))
+    };
+    is_markdown(file) && (has_blocks(text) || !is_something_else())
+}
 
-    let mut has_blocks = !stray.is_empty();
+/// Whether a page has a block of ours, or what was meant to be one.
+pub fn has_blocks(text: &str) -> bool {
+    let is_ours = |code: &CodeBlock| BlockKind::of(&code.fence, &code.text).is_some();
+    code_blocks(text).iter().any(is_ours) || !stray_fences(text).is_empty()
+}
+
+/// Adds at least one line for each of the page's blocks. Returns the exit status, or `None` if it has no such block.
+pub fn check(file: &Path, text: &str, log: &mut Log) -> Option<u8> {
+    let lang = log.lang;
+    if !has_blocks(text) {
+        let says = say!(lang,
+            zh: "里面没有Fencelab的`{QUIZ}`或`{TIMELINE}`代码块",
+            en: "there is no `{QUIZ}` or `{TIMELINE}` block of ours in it");
+        log.add(Message::new(Severity::Info, says).in_file(file));
+        log.skip(file);
+        return None;
+    }
+
+    let mut page = Page { file, log, lang, status: 0 };
+    page.refuse(0, &stray_fences(text));
     let mut ids = Vec::new();
     for code in code_blocks(text) {
         let Some(block) = Block::read(&code, &ids) else { continue };
-        has_blocks = true;
         ids.extend(block.attribute("id"));
         page.warn(code.line, &block.warnings);
         match block.kind {
@@ -44,26 +68,20 @@ pub fn check(file: &Path, text: &str, answer: &mut Answer, lang: Lang) -> bool {
             BlockKind::Figure => page.figure(&code, &block),
         }
     }
-
-    if !has_blocks {
-        let name = page.name;
-        answer.out += &say!(lang,
-            zh: "{name}: 里面没有Fencelab的`{QUIZ}`或`{TIMELINE}`代码块\n",
-            en: "{name}: there is no `{QUIZ}` or `{TIMELINE}` block of ours in it\n");
-    }
-    has_blocks
+    Some(page.status)
 }
 
 struct Page<'a> {
-    name: String,
-    answer: &'a mut Answer,
+    file: &'a Path,
+    log: &'a mut Log,
     lang: Lang,
+    status: u8,
 }
 
 impl Page<'_> {
     fn say(&mut self, line: usize, status: u8, message: &str) {
-        self.answer.status = worse(self.answer.status, status);
-        self.answer.out += &visible(&format!("{}:{line}: {message}\n", self.name));
+        self.status = worse(self.status, status);
+        self.log.add(Message::of_status(status, message).at(self.file, line));
     }
 
     fn refuse(&mut self, fence_line: usize, mistakes: &[Mistake]) {
@@ -74,11 +92,8 @@ impl Page<'_> {
 
     fn warn(&mut self, fence_line: usize, warnings: &[Mistake]) {
         for warning in warnings {
-            let place = format!("{}:{}", self.name, fence_line + warning.line);
-            let message = warning.message.in_lang(self.lang);
-            self.answer.err += &visible(
-                &say!(self.lang, zh: "{place}: 警告：{message}\n", en: "{place}: warning: {message}\n"),
-            );
+            let message = Message::new(Severity::Warning, warning.message.in_lang(self.lang));
+            self.log.warn(message.at(self.file, fence_line + warning.line));
         }
     }
 
@@ -103,8 +118,9 @@ impl Page<'_> {
             return;
         }
         let explorer = Explorer::new(Options::default());
-        let (status, message) = text_line(&Document::parse(&code.text), explorer, self.lang);
-        self.say(code.line, status, &message);
+        let document = Document::parse(&code.text);
+        let status = timeline::judge(&document, explorer, self.file, Some(code.line), self.log);
+        self.status = worse(self.status, status);
     }
 }
 

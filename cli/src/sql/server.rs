@@ -46,10 +46,16 @@ impl Flags {
         self.deny.is_some()
     }
 
+    /// The names of those that were given. `--pauses` comes only with `--on`.
+    pub fn given(&self) -> impl Iterator<Item = &'static str> {
+        let flags = [("--on", self.on.is_some()), ("--deny", self.deny.is_some())];
+        flags.into_iter().filter_map(|(flag, is_given)| is_given.then_some(flag))
+    }
+
     /// Why a file that is no SQL script can't be checked. If a flag were ignored, a pass would
     /// claim too much.
     pub fn only_for_sql(&self, lang: Lang) -> Option<String> {
-        let flag = self.on.as_ref().map(|_| "--on").or(self.deny.as_ref().map(|_| "--deny"))?;
+        let flag = self.given().next()?;
         Some(say!(lang,
             zh: "{flag}只能用于SQL脚本，文件名要以.sql结尾",
             en: "{flag} is only for SQL scripts, whose names end in .sql"))
@@ -59,12 +65,12 @@ impl Flags {
     pub fn server(&self, lang: Lang) -> Result<Option<Server>, String> {
         let Some(url) = &self.on else { return Ok(None) };
         let connector = fencelab_sql_drivers::connector(url, &|name| std::env::var(name).ok())
-            .map_err(|error| format!("fencelab: --on: {}\n", error.message(lang)))?;
+            .map_err(|error| format!("--on: {}", error.message(lang)))?;
         let is_interrupted = Arc::new(AtomicBool::new(false));
         let flag = Arc::clone(&is_interrupted);
         // `try_set_handler` would refuse a background job, and leave its database after a SIGTERM.
         ctrlc::set_handler(move || flag.store(true, Ordering::Relaxed))
-            .map_err(|error| format!("fencelab: {error}\n"))?;
+            .map_err(|error| error.to_string())?;
         let pauses = self.pauses.unwrap_or(ServerSettings::PAUSES);
         Ok(Some(Server {
             connector,

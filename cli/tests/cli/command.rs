@@ -118,17 +118,20 @@ fn a_file_that_is_not_there_is_status_two() {
 }
 
 #[test]
-fn check_says_one_line_a_file_and_the_worst_status_counts() {
+fn check_has_a_line_for_each_result_and_the_worst_status_counts() {
     let [good, unmet, bad] = ["ok/seed.tl", "unmet/seed-wrong.tl", "err/units.tl"]
         .map(|file| format!("{TIMELINES}/{file}"));
     let (code, out, _) = fencelab(&["check", &good], "");
     assert_eq!((code, out), (Some(0), format!("{good}: all 8 expectations met\n")));
     let (code, out, _) = fencelab(&["check", &good, &unmet], "");
     assert_eq!((code, out.lines().count()), (Some(1), 2));
-    assert!(out.contains("7 of 8 expectations met. Line 8: Expected: the token is 43."), "{out}");
+    assert!(out.contains("seed-wrong.tl:8: Expected: the token is 43."), "{out}");
     let (code, out, err) = fencelab(&["check", &bad, &unmet, "no/such.tl", "--lang", "zh"], "");
-    assert_eq!((code, out.lines().count()), (Some(2), 2));
-    assert!(out.contains("：") && out.contains("另有") && err.contains("no/such.tl"), "{out}{err}");
+    assert_eq!(code, Some(2));
+    assert!(
+        out.contains("帮助：") && out.contains("seed-wrong.tl:8: ") && err.contains("no/such.tl"),
+        "{out}{err}"
+    );
 }
 
 #[test]
@@ -144,6 +147,15 @@ fn fmt_rewrites_files_or_says_which_it_would() {
     assert_eq!(fencelab(&["fmt", "-"], "A   acquire\n").1, "A   acquire\n", "unreadable");
     assert_eq!(fencelab(&["fmt", "-"], "lock L lease 10s\n").1, "lock L  lease 10s\n");
     assert_eq!(fencelab(&["fmt", "no/such.tl"], "").0, Some(2));
+}
+
+#[test]
+fn fmt_check_fails_on_a_text_that_does_not_parse() {
+    for text in ["lock L\nA pasue 30s\n", "lock L\nworker A, B:\n  aquire\n"] {
+        let (code, out, err) = fencelab(&["fmt", "--check", "-"], text);
+        assert!(code == Some(2) && out.is_empty() && err.contains("error["), "{out}{err}");
+        assert_eq!(fencelab(&["fmt", "-"], text).0, Some(0), "an editor formats while you type");
+    }
 }
 
 #[test]

@@ -253,7 +253,7 @@ fn a_folder_says_what_it_lacks() {
     fs::remove_file(folder.join("02-second/en.md")).expect("removed");
     assert!(told(&folder).contains("write it in en.md"));
     fs::remove_dir_all(folder.join("02-second")).expect("removed");
-    assert!(told(&folder).contains("`fencelab new` makes one"));
+    assert!(fencelab(&["check", path(&folder)], "").2.contains("`fencelab new` makes one"));
     let (code, _, err) = fencelab(&["serve", path(&folder.join("mistyped"))], "");
     assert!(code == Some(2) && err.contains("mistyped"), "{err}");
 }

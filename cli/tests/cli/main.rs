@@ -3,6 +3,7 @@
 mod support;
 
 mod answers;
+mod check;
 mod command;
 mod corrections;
 mod documents;
@@ -10,6 +11,8 @@ mod downloads;
 mod encodings;
 mod explore;
 mod files;
+mod flags;
+mod folders;
 mod grade;
 mod gradebook;
 mod leases;
@@ -21,5 +24,7 @@ mod scores;
 mod sql;
 mod sql_leases;
 mod students;
+mod terminal;
 mod workbooks;
+mod workflows;
 mod wrapped;

@@ -15,14 +15,20 @@ const TUTORIAL: &str = include_str!("../../../docs/tutorial.md");
 const SHARED: [(&str, &str); 2] = [("(#assumptions)", "Assumptions"), ("(#a-server)", "A server")];
 
 fn commands() -> Vec<String> {
-    let (_, help, _) = fencelab(&["--help"], "");
+    let help = unwrapped(&["--help"]);
     let lines = help.lines().skip_while(|line| *line != "Commands:").skip(1);
     let names = lines.map_while(|line| line.split_whitespace().next());
     names.filter(|name| *name != "help").map(str::to_owned).collect()
 }
 
 fn help(command: &str) -> String {
-    fencelab(&[command, "--help"], "").1
+    unwrapped(&[command, "--help"])
+}
+
+/// The output on a terminal so wide that each paragraph is one line.
+fn unwrapped(arguments: &[&str]) -> String {
+    finish(Command::new(env!("CARGO_BIN_EXE_fencelab")).args(arguments).env("COLUMNS", "9999"), "")
+        .1
 }
 
 fn section(heading: &str) -> &'static str {

@@ -102,7 +102,7 @@ fn every_mistake_is_printed() {
     assert_eq!(fencelab(&["explore", "-"], &text).1.matches("error[sql-").count(), 2);
     let (_, json, _) = fencelab(&["explore", "-", "--json"], &text);
     assert_eq!(json.matches("\"code\"").count(), 2);
-    assert!(fencelab(&["check", "-"], &text).1.contains("; line 9: there's no column `di`"));
+    assert!(fencelab(&["check", "-"], &text).1.contains("\n-:9: there's no column `di`"));
 }
 
 #[test]

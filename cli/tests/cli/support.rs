@@ -29,6 +29,25 @@ pub fn finish(command: &mut Command, input: &str) -> (Option<i32>, String, Strin
     (status.code(), text(stdout), text(stderr))
 }
 
+/// Runs `fencelab` in a folder. The arguments have spaces between them.
+pub fn fencelab_in(folder: &Path, arguments: &str) -> (Option<i32>, String, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+    let (status, out, err) = finish(command.current_dir(folder).args(arguments.split(' ')), "");
+    let with_slashes = |text: String| text.replace(std::path::MAIN_SEPARATOR, "/");
+    (status, if arguments.contains("--json") { out } else { with_slashes(out) }, with_slashes(err))
+}
+
+/// A folder with these files.
+pub fn folder_with(name: &str, files: &[(&str, &str)]) -> PathBuf {
+    let folder = folder(name);
+    for (path, text) in files {
+        let file = folder.join(path);
+        std::fs::create_dir_all(file.parent().expect("it's in the folder")).expect("made");
+        std::fs::write(file, text).expect("written");
+    }
+    folder
+}
+
 /// An empty folder.
 pub fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);

@@ -58,5 +58,5 @@ pub use script::{
     mistake::Mistake,
     statement::{Purpose, Statement},
     value::{Value, Values},
-    worker::Worker,
+    worker::{Worker, is_script},
 };

@@ -39,6 +39,11 @@ impl GradingSheet {
                 return of_canvas(rows.split_off(header), delimiter, columns, title, lang);
             }
             if let Some(header) = moodle_header(&rows) {
+                if title.is_some() {
+                    return Err(say!(lang,
+                        zh: "--column只用于Canvas的成绩表。Moodle的评分表只有一份作业，请去掉这个参数",
+                        en: "--column is only for Canvas' sheet. Moodle's has one assignment, so leave the flag out"));
+                }
                 return of_moodle(rows.split_off(header), delimiter, lang);
             }
             headings.extend(rows.into_iter().take(TITLE_ROWS_MAX + 1).flatten());

@@ -97,6 +97,14 @@ impl Assignment {
         Ok(assignment)
     }
 
+    /// Whether its explorer judges the answers. A level has its own rules, and one run shows that a design breaks.
+    #[must_use]
+    pub fn uses_explorer(&self) -> bool {
+        let document = &self.terms.document;
+        let is_to_break = !document.is_program && timeline::is_to_break(&document.parsed);
+        self.terms.level.is_none() && !is_to_break
+    }
+
     /// The text that students start with.
     #[must_use]
     pub fn text(&self) -> &str {

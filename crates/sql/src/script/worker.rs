@@ -15,6 +15,30 @@ pub struct Worker {
     pub values: Values,
 }
 
+/// Whether SQL is meant as a script, and is no migration or query. Those may have a comment such as
+/// `-- worker table`, so one name alone isn't enough: a script has two workers, or gives one a value.
+#[must_use]
+pub fn is_script(text: &str) -> bool {
+    let (tokens, _) = tokens(text, 1);
+    let mut count = 0;
+    for comment in tokens.iter().filter(|token| token.kind == Kind::Comment) {
+        match workers(comment, None) {
+            Ok(None) => {}
+            Ok(Some(named)) if named.iter().all(|worker| worker.values.is_empty()) => {
+                count += named.len();
+            }
+            Ok(Some(_)) => return true,
+            Err(_) if comment.text.contains(['=', '＝']) => return true,
+            // `-- worker A, B: id 7` is a slip, and `-- worker table: one row each` a remark.
+            Err(_) => {
+                let names = comment.text.split([':', '：']).next().unwrap_or_default();
+                count += names.split([',', '，', '、']).count();
+            }
+        }
+    }
+    count >= 2
+}
+
 /// The workers of `-- worker A, B: id = 7`. `None` for any other comment.
 pub(crate) fn workers(
     comment: &Token,

@@ -1,0 +1,88 @@
+//! Walks a folder, and finds the files and the folders of lessons that may be ours.
+
+use super::{log::Log, page};
+use crate::{
+    files,
+    message::{Message, Severity},
+};
+use fencelab::wording::Lang;
+use fencelab_site::is_meant_as_lesson;
+use ignore::{DirEntry, Error, WalkBuilder};
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
+
+/// Folders of other people's files and of copies. They're left out even where no `.gitignore` says so.
+const GENERATED: [&str; 2] = ["node_modules", "target"];
+
+/// The files with an ending of ours and the folders of lessons, sorted by path. The log gets what can't be listed.
+///
+/// Symbolic links aren't followed, so no loop and no file from outside is possible.
+pub fn candidates(folder: &Path, log: &mut Log) -> Vec<PathBuf> {
+    let is_generated = |entry: &DirEntry| GENERATED.iter().any(|name| entry.file_name() == *name);
+    // Only `.gitignore` counts: with one machine's own rules, a laptop and CI would check different files.
+    let walk = WalkBuilder::new(folder)
+        .ignore(false)
+        .git_global(false)
+        .git_exclude(false)
+        .filter_entry(move |entry| !is_generated(entry))
+        .sort_by_file_name(Ord::cmp)
+        .build();
+
+    let mut found: Vec<PathBuf> = Vec::new();
+    for entry in walk {
+        let entry = match entry {
+            Ok(entry) => entry,
+            Err(error) => {
+                report(&error, folder, log);
+                continue;
+            }
+        };
+        let path = entry.path().strip_prefix(".").unwrap_or(entry.path());
+        // The files in a folder of lessons come right after it, and are checked with their lessons.
+        if entry.depth() == 0 || found.last().is_some_and(|last| path.starts_with(last)) {
+            continue;
+        }
+        let Some(kind) = entry.file_type() else { continue };
+        if kind.is_file() && has_our_ending(path) || kind.is_dir() && is_found_lessons(path) {
+            found.push(path.to_owned());
+        }
+    }
+    found
+}
+
+fn report(error: &Error, folder: &Path, log: &mut Log) {
+    // The other errors are patterns in a `.gitignore` that can't be parsed. Git passes over those too.
+    let Some(cause) = error.io_error() else { return };
+    let path = if let Error::WithPath { path, .. } = error { path } else { folder };
+    log.refuse(Message::new(Severity::Error, files::reason(cause, log.lang)).in_file(path));
+}
+
+fn has_our_ending(file: &Path) -> bool {
+    page::is_markdown(file) || ["tl", "sql"].contains(&files::extension(file).as_str())
+}
+
+/// Whether a folder on the command line is meant as lessons. For a single lesson, their check says what to name instead.
+pub fn is_named_lessons(folder: &Path) -> bool {
+    is_meant_as_lesson(folder) || lessons_in(folder).next().is_some()
+}
+
+/// The same for a folder that we came across. That takes more, since a blog may have `2024-trip/en.md` too.
+fn is_found_lessons(folder: &Path) -> bool {
+    let has_blocks = |file: PathBuf| {
+        file.is_file() && files::read(&file, Lang::En).is_ok_and(|text| page::has_blocks(&text))
+    };
+    lessons_in(folder).any(|lesson| {
+        folder.join("levels").is_dir()
+            || lesson.join("lesson.toml").is_file()
+            || has_blocks(lesson.join("en.md"))
+            || has_blocks(lesson.join("zh.md"))
+    })
+}
+
+fn lessons_in(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let shown = entries.filter(|entry| !entry.file_name().as_encoded_bytes().starts_with(b"."));
+    shown.map(|entry| entry.path()).filter(|path| path.is_dir() && is_meant_as_lesson(path))
+}

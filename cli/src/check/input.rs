@@ -1,0 +1,169 @@
+//! Turns the paths on the command line into what `check` checks.
+
+use super::{folder, log::Log, page};
+use crate::{
+    files,
+    message::{Message, Severity},
+    sql,
+};
+use fencelab::{program::is_program, say};
+use serde::Serialize;
+use std::{
+    collections::BTreeSet,
+    fs::File,
+    io::Read,
+    path::{Path, PathBuf},
+};
+
+/// How much of a file that can't be read as text is searched for something of ours.
+const SEARCHED_BYTES_MAX: u64 = 2 << 20;
+
+/// How an input is checked.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kind {
+    Timeline,
+    Program,
+    Script,
+    Page,
+    Level,
+    Lessons,
+}
+
+/// A file, or a folder of lessons.
+pub struct Input {
+    pub path: PathBuf,
+    pub kind: Kind,
+    /// Empty for a level and for lessons, which read their own files.
+    pub text: String,
+}
+
+/// Everything to check, in the order of the paths.
+#[derive(Default)]
+pub struct Inputs {
+    pub inputs: Vec<Input>,
+    /// Whether a folder was searched.
+    pub has_walked: bool,
+}
+
+/// What a path in a folder turns out to be.
+enum Found {
+    Ours(Input),
+    Unreadable(String),
+    Foreign,
+}
+
+impl Inputs {
+    /// The log gets each path that can't be read, and each folder that has nothing to check.
+    pub fn find(paths: &[PathBuf], log: &mut Log) -> Self {
+        let mut all = Self::default();
+        // In `check . docs/a.md`, the folder leaves that page to the path that names it.
+        let named = paths.iter().filter(|path| !path.is_dir() || folder::is_named_lessons(path));
+        let mut seen = named.map(|path| identity(path)).collect();
+
+        for path in paths {
+            if !path.is_dir() {
+                match Input::named(path, log) {
+                    Ok(input) => all.inputs.push(input),
+                    Err(why) => log.refuse(Message::new(Severity::Error, why).in_file(path)),
+                }
+            } else if folder::is_named_lessons(path) {
+                all.inputs.push(Input::without_text(path, Kind::Lessons));
+            } else {
+                all.add_folder(path, &mut seen, log);
+            }
+        }
+        all
+    }
+
+    fn add_folder(&mut self, folder: &Path, seen: &mut BTreeSet<PathBuf>, log: &mut Log) {
+        self.has_walked = true;
+        let mut has_ours = false;
+        for path in folder::candidates(folder, log) {
+            let is_new = seen.insert(identity(&path));
+            let found = Found::at(&path, log);
+            has_ours |= !matches!(found, Found::Foreign);
+            match found {
+                _ if !is_new => {}
+                Found::Ours(input) => self.inputs.push(input),
+                Found::Unreadable(why) => {
+                    log.refuse(Message::new(Severity::Error, why).in_file(&path));
+                }
+                Found::Foreign => log.skip(&path),
+            }
+        }
+
+        // Each folder counts by itself, so that CI notices when the files have moved out of one.
+        if !has_ours {
+            let why = say!(log.lang,
+                zh: "这里没有可检查的东西：没有.tl文件，没有带`-- worker`行的.sql文件，没有带Fencelab代码块的页面，也没有课（可以用fencelab new新建）。隐藏的、被git忽略的文件和符号链接不算",
+                en: "nothing to check here: no .tl file, no .sql file with `-- worker` lines, no page with a block of ours, and no lesson (`fencelab new` makes one). Hidden files, git-ignored files and symbolic links don't count");
+            log.refuse(Message::new(Severity::Error, why).in_file(folder));
+        }
+    }
+}
+
+impl Input {
+    /// A file that the user has named is checked, whatever is in it.
+    fn named(file: &Path, log: &Log) -> Result<Self, String> {
+        if fencelab_site::is_level_file(file) {
+            return Ok(Self::without_text(file, Kind::Level));
+        }
+        Ok(Self::of_text(file, files::read_or_reason(file, log.lang)?))
+    }
+
+    fn without_text(path: &Path, kind: Kind) -> Self {
+        Self { path: path.to_owned(), kind, text: String::new() }
+    }
+
+    fn of_text(file: &Path, text: String) -> Self {
+        let kind = if page::is_page(file, &text) {
+            Kind::Page
+        } else if sql::is_sql(file, &text) {
+            Kind::Script
+        } else if is_program(&text) {
+            Kind::Program
+        } else {
+            Kind::Timeline
+        };
+        Self { path: file.to_owned(), kind, text }
+    }
+}
+
+impl Found {
+    fn at(path: &Path, log: &Log) -> Self {
+        if path.is_dir() {
+            return Self::Ours(Input::without_text(path, Kind::Lessons));
+        }
+        match files::read_or_reason(path, log.lang) {
+            Ok(text) if is_ours(path, &text) => Self::Ours(Input::of_text(path, text)),
+            Ok(_) => Self::Foreign,
+            // A database dump or a huge changelog must not fail the check, but a damaged file of ours must.
+            Err(_) if beginning(path).is_some_and(|text| !is_ours(path, &text)) => Self::Foreign,
+            Err(why) => Self::Unreadable(why),
+        }
+    }
+}
+
+/// A repository has migrations and Markdown that have nothing to do with us.
+fn is_ours(file: &Path, text: &str) -> bool {
+    if page::is_markdown(file) {
+        page::has_blocks(text)
+    } else if sql::is_sql(file, text) {
+        fencelab_sql::is_script(text)
+    } else {
+        true
+    }
+}
+
+/// The beginning of a file, with whatever isn't UTF-8 replaced.
+fn beginning(file: &Path) -> Option<String> {
+    let mut bytes = Vec::new();
+    File::open(file).ok()?.take(SEARCHED_BYTES_MAX).read_to_end(&mut bytes).ok()?;
+    Some(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+/// What is equal for two paths to the same file.
+fn identity(path: &Path) -> PathBuf {
+    path.canonicalize().unwrap_or_else(|_| path.to_owned())
+}

@@ -1,0 +1,127 @@
+//! What `check` finds in a folder, and what it leaves out.
+
+use crate::support::{fencelab_in, folder_with};
+use serde_json::Value;
+use std::{fs, path::Path};
+
+const GOOD: &str = "lock L\nA acquire -> granted\n";
+const BAD: &str = "lock L\nA pasue 30s\n";
+const PROGRAM: &str = "store S = 0\nworker A, B:\n  write +1\nfinally S = 2\n";
+const SCRIPT: &str = include_str!("../../../tests/documented/sql/price-fenced.sql");
+const PAGE: &str = "# Notes\n\n```timeline\nlock L\nA acquire -> granted\n```\n";
+
+/// The exit status, and the kind and path of all that was checked.
+fn checked(folder: &Path, paths: &str) -> (Option<i32>, Vec<String>) {
+    let (status, out, _) = fencelab_in(folder, &format!("check {paths} --json"));
+    let json: Value = serde_json::from_str(&out).expect("it's JSON");
+    let text = |value: &Value| value.as_str().unwrap_or_default().replace('\\', "/");
+    let all = json["checked"].as_array().expect("a list").iter();
+    (status, all.map(|one| format!("{} {}", text(&one["kind"]), text(&one["path"]))).collect())
+}
+
+#[test]
+fn a_repository_is_searched_for_what_is_ours() {
+    let folder = folder_with(
+        "repository",
+        &[
+            (".git/HEAD", ""),
+            (".gitignore", "/dist\n*.draft.tl\n"),
+            (".cache/bad.tl", BAD),
+            ("Cargo.toml", "[package]\n"),
+            ("README.md", "# Only a heading\n"),
+            ("blog/2024-trip/en.md", "[Photos](../photos)\n"),
+            ("course/01-first/en.md", PAGE),
+            ("course/01-first/unused.tl", BAD),
+            ("course-notes.md", PAGE),
+            ("db/001.sql", "-- worker table\nCREATE TABLE w (id int);\n"),
+            ("db/002.sql", "-- Worker rows: one for each process\nDROP TABLE w;\n"),
+            ("db/dump.sql", &"-- a comment\n".repeat(100_000)),
+            ("db/price.sql", SCRIPT),
+            ("designs/a.draft.tl", BAD),
+            ("designs/deep/a.tl", GOOD),
+            ("designs/deep/b.tl", PROGRAM),
+            ("dist/bad.tl", BAD),
+            ("docs/en.md", PAGE),
+            ("target/bad.tl", BAD),
+            ("web/node_modules/bad.tl", BAD),
+        ],
+    );
+    let (status, all) = checked(&folder, ".");
+    let expected = [
+        "lessons course",
+        "page course-notes.md",
+        "script db/price.sql",
+        "timeline designs/deep/a.tl",
+        "program designs/deep/b.tl",
+        "page docs/en.md",
+    ];
+    assert_eq!(all, expected);
+    assert_eq!(status, Some(0));
+    let (_, out, _) = fencelab_in(&folder, "check .");
+    assert!(
+        out.ends_with("Checked: 6. Mistakes: 0. Other .md and .sql files skipped: 5.\n"),
+        "{out}"
+    );
+
+    for named in ["dist", ".cache", "target", "web/node_modules", "designs/a.draft.tl"] {
+        let (status, all) = checked(&folder, named);
+        assert_eq!((status, all.len()), (Some(2), 1), "{named}");
+    }
+}
+
+#[test]
+fn paths_that_overlap_check_each_file_once() {
+    let files = [("a/b/c.tl", GOOD), ("a/d.tl", GOOD), ("a/course/01-first/en.md", PAGE)];
+    let (status, all) = checked(&folder_with("overlap", &files), "a a/b a/d.tl a/course");
+    assert_eq!(all, ["timeline a/b/c.tl", "timeline a/d.tl", "lessons a/course"]);
+    assert_eq!(status, Some(0));
+}
+
+#[test]
+fn a_folder_with_nothing_to_check_is_no_pass() {
+    let files = [("good/a.tl", GOOD), ("other/a.md", "Hi.\n"), ("other/a.sql", "SELECT 1;\n")];
+    let folder = folder_with("nothing", &files);
+    for (arguments, says) in [
+        ("other", "other: nothing to check here"),
+        ("good other", "other: nothing to check here"),
+        ("other --lang zh", "other：这里没有可检查的东西"),
+    ] {
+        let (status, _, err) = fencelab_in(&folder, &format!("check {arguments}"));
+        assert!(status == Some(2) && err.contains(says), "{arguments}: {err}");
+    }
+}
+
+#[test]
+fn a_damaged_file_of_ours_is_not_skipped() {
+    let long = format!("{PAGE}{}", "Text.\n\n".repeat(200_000));
+    for (name, text) in [
+        ("long.md", long.as_str()),
+        ("misspelt.md", &PAGE.replace("timeline", "timelin")),
+        ("one-worker.sql", "-- worker A: id = 7\nSELECT 1;\n"),
+        ("no-equals.sql", "-- worker A, B: id 7\nSELECT 1;\n"),
+    ] {
+        let folder = folder_with("damaged", &[("good.tl", GOOD), (name, text)]);
+        let (status, out, err) = fencelab_in(&folder, "check .");
+        assert!(status == Some(2) && (out + &err).contains(name), "{name}");
+    }
+}
+
+#[test]
+fn a_page_with_only_headings_is_no_timeline() {
+    let folder = folder_with("headings", &[("a.md", "# Notes\n")]);
+    assert_eq!(checked(&folder, "a.md"), (Some(2), Vec::new()));
+    fs::write(folder.join("a.md"), GOOD).expect("written");
+    assert_eq!(checked(&folder, "a.md").1, ["timeline a.md"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn links_in_a_folder_are_not_followed() {
+    use std::os::unix::fs::symlink;
+    let folder = folder_with("links", &[("in/a.tl", GOOD), ("outside.tl", BAD)]);
+    for (target, link) in [(".", "in/loop"), ("../outside.tl", "in/b.tl"), ("in", "linked")] {
+        symlink(target, folder.join(link)).expect("linked");
+    }
+    assert_eq!(checked(&folder, "in"), (Some(0), vec!["timeline in/a.tl".to_owned()]));
+    assert_eq!(checked(&folder, "linked"), (Some(0), vec!["timeline linked/a.tl".to_owned()]));
+}
