@@ -28,6 +28,11 @@ fn one(
 ) -> Result<(), String> {
     let text = files::unicode_text(file, bytes, lang)?;
     sql::refuse(file, &text, lang)?;
+    let document = Document::parse(&text);
+    if !document.is_readable() {
+        answer.err += report::diagnostics(&document, file, lang);
+    }
+
     let neat = Document::format(&text);
     if check {
         if neat.as_bytes() != bytes {
@@ -35,9 +40,7 @@ fn one(
             answer.status = answer.status.max(UNMET);
         }
         // A line with an error is never changed, so it would pass as formatted.
-        let document = Document::parse(&text);
         if !document.is_readable() {
-            answer.err += report::diagnostics(&document, file, lang);
             answer.status = UNREADABLE;
         }
     } else if files::is_standard_input(file) || !file.is_file() {

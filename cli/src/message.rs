@@ -68,7 +68,9 @@ impl Message {
         let mut out = Output::default();
         let start = self.place().map(|place| place + ": ").unwrap_or_default();
         match self.severity {
-            Severity::Error => out.push_styled(ERROR, &start),
+            Severity::Error => {
+                out.push_styled(ERROR, &(start + pick!(lang, zh: "错误：", en: "error: ")));
+            }
             Severity::Warning => {
                 out.push_styled(WARNING, &(start + pick!(lang, zh: "警告：", en: "warning: ")));
             }

@@ -6,7 +6,7 @@ use crate::{
     message::{Message, Severity},
 };
 use fencelab::wording::Lang;
-use fencelab_site::is_meant_as_lesson;
+use fencelab_site::{is_lesson, is_meant_as_lesson};
 use ignore::{DirEntry, Error, WalkBuilder};
 use std::{
     fs,
@@ -16,9 +16,13 @@ use std::{
 /// Folders of other people's files and of copies. They're left out even where no `.gitignore` says so.
 const GENERATED: [&str; 2] = ["node_modules", "target"];
 
+/// The folders beside lessons that are checked with them, or that `build` writes.
+const BESIDE_LESSONS: [&str; 8] =
+    ["levels", "teach", "questions", "incidents", "systems", "field", "lab", "site"];
+
 /// The files with an ending of ours and the folders of lessons, sorted by path. The log gets what can't be listed.
 ///
-/// Symbolic links aren't followed, so no loop and no file from outside is possible.
+/// A file that belongs to lessons is left out, since a proof may be broken on purpose. Symbolic links aren't followed, so no loop and no file from outside is possible.
 pub fn candidates(folder: &Path, log: &mut Log) -> Vec<PathBuf> {
     let is_generated = |entry: &DirEntry| GENERATED.iter().any(|name| entry.file_name() == *name);
     // Only `.gitignore` counts: with one machine's own rules, a laptop and CI would check different files.
@@ -30,7 +34,9 @@ pub fn candidates(folder: &Path, log: &mut Log) -> Vec<PathBuf> {
         .sort_by_file_name(Ord::cmp)
         .build();
 
-    let mut found: Vec<PathBuf> = Vec::new();
+    let mut lessons = Vec::from_iter(is_named_lessons(folder).then(|| folder.to_owned()));
+    let mut found = Vec::new();
+    let mut settings = String::new();
     for entry in walk {
         let entry = match entry {
             Ok(entry) => entry,
@@ -39,17 +45,40 @@ pub fn candidates(folder: &Path, log: &mut Log) -> Vec<PathBuf> {
                 continue;
             }
         };
-        let path = entry.path().strip_prefix(".").unwrap_or(entry.path());
-        // The files in a folder of lessons come right after it, and are checked with their lessons.
-        if entry.depth() == 0 || found.last().is_some_and(|last| path.starts_with(last)) {
-            continue;
-        }
-        let Some(kind) = entry.file_type() else { continue };
-        if kind.is_file() && has_our_ending(path) || kind.is_dir() && is_found_lessons(path) {
+        let path = entry.path();
+        let Some(kind) = entry.file_type().filter(|_| entry.depth() > 0) else { continue };
+        if lessons.iter().any(|lessons| is_part_of(lessons, path)) {
+            if kind.is_file() && files::extension(path) == "toml" {
+                // The check of the lessons reports a file that can't be read.
+                settings += &files::read(path, log.lang).unwrap_or_default();
+            }
+        } else if kind.is_dir() && is_found_lessons(path) {
+            lessons.push(path.to_owned());
+            found.push(path.to_owned());
+        } else if kind.is_file() && has_our_ending(path) {
             found.push(path.to_owned());
         }
     }
-    found
+
+    found.retain(|path| !lessons.iter().any(|lessons| is_shared(lessons, path, &settings)));
+    found.iter().map(|path| path.strip_prefix(".").unwrap_or(path).to_owned()).collect()
+}
+
+/// Whether a path is in one of these lessons, or in a folder that goes with them.
+fn is_part_of(lessons: &Path, path: &Path) -> bool {
+    let Some(name) = path.strip_prefix(lessons).ok().and_then(|below| below.iter().next()) else {
+        return false;
+    };
+    is_meant_as_lesson(lessons)
+        || is_lesson(&lessons.join(name))
+        || BESIDE_LESSONS.iter().any(|beside| name == *beside)
+}
+
+/// Whether the settings of lessons name a file beside them, as `/shared/late.tl` or `../shared/late.tl`.
+fn is_shared(lessons: &Path, file: &Path, settings: &str) -> bool {
+    let Ok(below) = file.strip_prefix(lessons) else { return false };
+    let name = format!("/{}", below.display()).replace('\\', "/");
+    file.is_file() && settings.contains(&name)
 }
 
 fn report(error: &Error, folder: &Path, log: &mut Log) {

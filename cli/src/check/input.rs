@@ -42,7 +42,7 @@ pub struct Input {
 #[derive(Default)]
 pub struct Inputs {
     pub inputs: Vec<Input>,
-    /// Whether a folder was searched.
+    /// Whether a folder was searched that has more than lessons.
     pub has_walked: bool,
 }
 
@@ -67,8 +67,6 @@ impl Inputs {
                     Ok(input) => all.inputs.push(input),
                     Err(why) => log.refuse(Message::new(Severity::Error, why).in_file(path)),
                 }
-            } else if folder::is_named_lessons(path) {
-                all.inputs.push(Input::without_text(path, Kind::Lessons));
             } else {
                 all.add_folder(path, &mut seen, log);
             }
@@ -77,9 +75,14 @@ impl Inputs {
     }
 
     fn add_folder(&mut self, folder: &Path, seen: &mut BTreeSet<PathBuf>, log: &mut Log) {
-        self.has_walked = true;
-        let mut has_ours = false;
-        for path in folder::candidates(folder, log) {
+        let mut has_ours = folder::is_named_lessons(folder);
+        if has_ours {
+            self.inputs.push(Input::without_text(folder, Kind::Lessons));
+        }
+
+        let candidates = folder::candidates(folder, log);
+        self.has_walked |= !has_ours || !candidates.is_empty();
+        for path in candidates {
             let is_new = seen.insert(identity(&path));
             let found = Found::at(&path, log);
             has_ours |= !matches!(found, Found::Foreign);

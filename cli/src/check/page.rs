@@ -86,7 +86,15 @@ impl Page<'_> {
 
     fn refuse(&mut self, fence_line: usize, mistakes: &[Mistake]) {
         for Mistake { line, message, kind } in mistakes {
-            self.say(fence_line + line, status(*kind), message.in_lang(self.lang));
+            let text = message.in_lang(self.lang);
+            // The further lines of a typo are advice, and those of a failed proof are its order.
+            let advice = text.split_once('\n').filter(|_| *kind == MistakeKind::Unreadable);
+            let says = advice.map_or(text, |(says, _)| says);
+            let help = advice.map(|(_, help)| help.to_owned());
+
+            self.status = worse(self.status, status(*kind));
+            let message = Message { help, ..Message::new(Severity::Error, says) };
+            self.log.add(message.at(self.file, fence_line + line));
         }
     }
 

@@ -32,7 +32,8 @@ fn assert_mistakes(name: &str, files: &[(&str, &str)], status: i32, places: &[&s
         let (code, out, _) = fencelab_in(&folder, &format!("check . --lang {lang}"));
         assert_eq!(code, Some(status));
         for place in places {
-            assert!(out.contains(&format!("{place}: ")), "{place} is missing: {out}");
+            let word = if lang == "zh" { "错误" } else { "error" };
+            assert!(out.contains(&format!("{place}: {word}")), "{place} is missing: {out}");
         }
     }
 }
@@ -53,6 +54,15 @@ fn every_mistake_of_a_page_has_the_line_of_the_page() {
     let page = figure(TYPOS) + &figure("store S = 0\nA write \"1\"\nfinally S = 3\nalways S < 1\n");
     let places = ["a.md:3", "a.md:4", "a.md:10", "a.md:11"];
     assert_mistakes("every-block", &[("a.md", &page)], 2, &places);
+}
+
+#[test]
+fn json_has_the_advice_for_a_typo_in_a_page_apart() {
+    let folder = folder_with("advice", &[("a.md", &figure("lock L\nA pause 18\n"))]);
+    let (_, out, _) = fencelab_in(&folder, "check a.md --json");
+    let json: Value = serde_json::from_str(&out).expect("it's JSON");
+    assert_eq!(json["messages"][0]["says"], "`18` has no unit");
+    assert!(json["messages"][0]["help"].as_str().is_some_and(|help| help.contains("18s")), "{out}");
 }
 
 #[test]

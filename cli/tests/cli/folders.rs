@@ -97,12 +97,66 @@ fn a_damaged_file_of_ours_is_not_skipped() {
     for (name, text) in [
         ("long.md", long.as_str()),
         ("misspelt.md", &PAGE.replace("timeline", "timelin")),
-        ("one-worker.sql", "-- worker A: id = 7\nSELECT 1;\n"),
+        ("one-worker.sql", "-- worker A: id = 7\nSELECT :id;\n"),
         ("no-equals.sql", "-- worker A, B: id 7\nSELECT 1;\n"),
     ] {
         let folder = folder_with("damaged", &[("good.tl", GOOD), (name, text)]);
         let (status, out, err) = fencelab_in(&folder, "check .");
         assert!(status == Some(2) && (out + &err).contains(name), "{name}");
+    }
+}
+
+#[test]
+fn a_script_with_a_sloppy_worker_line_is_not_skipped() {
+    let lines = [
+        "-- workers A, B",
+        "-- worker A and B",
+        "-- worker: A, B",
+        "-- worker A (cron)\n-- worker B (api)",
+        "/* worker A, B */",
+        "-- worker A",
+    ];
+    for line in lines {
+        let script = format!("CREATE TABLE t (n int);\n{line}\nUPDATE t SET n = :token;\n");
+        let folder = folder_with("sloppy", &[("a.sql", &script), ("good.tl", GOOD)]);
+        let all = ["script a.sql", "timeline good.tl"].map(str::to_owned).to_vec();
+        assert_eq!(checked(&folder, "."), (Some(2), all), "{line}");
+    }
+}
+
+#[test]
+fn a_migration_about_workers_is_skipped() {
+    for migration in [
+        "-- worker heartbeats, leases\nCREATE TABLE w (id int);\n",
+        "-- worker pool\nCREATE TABLE p (id int);\n-- worker queue\nCREATE TABLE q (id int);\n",
+        "-- worker status: 0 = idle, 1 = busy\nALTER TABLE w ADD status int;\n",
+        "-- Worker settings: timeout = 30\nINSERT INTO setting VALUES ('timeout', 30);\n",
+    ] {
+        let folder = folder_with("migration", &[("a.sql", migration), ("good.tl", GOOD)]);
+        let all = vec!["timeline good.tl".to_owned()];
+        assert_eq!(checked(&folder, "."), (Some(0), all), "{migration}");
+    }
+}
+
+#[test]
+fn lessons_hide_only_their_own_files() {
+    let files = [
+        ("course/01-first/en.md", "# One\n\n{{timeline late}}\n"),
+        ("course/01-first/lesson.toml", "timelines.late = \"/shared/late.tl\"\n"),
+        ("course/01-first/unused.tl", BAD),
+        ("course/extra.tl", BAD),
+        ("course/shared/late.tl", GOOD),
+        ("course/site/copy.tl", BAD),
+        ("course/sql/price.sql", SCRIPT),
+    ];
+    let folder = folder_with("beside-lessons", &files);
+    for path in [".", "course"] {
+        let (status, all) = checked(&folder, path);
+        assert_eq!(
+            all,
+            ["lessons course", "timeline course/extra.tl", "script course/sql/price.sql"]
+        );
+        assert_eq!(status, Some(2));
     }
 }
 

@@ -1,10 +1,15 @@
 //! Reads a `-- worker` line.
 
 use super::{
+    comment::{NEVER, NO_LOCK, RESULT, TAKES_LOCK, near_comment},
     lex::{Dialect, Kind, Token, tokens},
     mistake::{Mistake, Problem},
     value::{Value, Values},
 };
+
+/// The first words of queries and writes.
+const WORK: [&str; 8] =
+    ["SELECT", "INSERT", "UPDATE", "DELETE", "REPLACE", "MERGE", "WITH", "CALL"];
 
 /// A request.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -15,28 +20,41 @@ pub struct Worker {
     pub values: Values,
 }
 
-/// Whether SQL is meant as a script, and is no migration or query. Those may have a comment such as
-/// `-- worker table`, so one name alone isn't enough: a script has two workers, or gives one a value.
+/// Whether SQL is meant as a script, even one with a mistake in its `-- worker` line.
+///
+/// A migration may have a comment such as `-- worker heartbeats, leases`. So a script also has a query or a write below
+/// that comment, and either several workers or something that only scripts have, such as `:token` or `-- result`.
 #[must_use]
 pub fn is_script(text: &str) -> bool {
     let (tokens, _) = tokens(text, 1);
-    let mut count = 0;
-    for comment in tokens.iter().filter(|token| token.kind == Kind::Comment) {
-        match workers(comment, None) {
-            Ok(None) => {}
-            Ok(Some(named)) if named.iter().all(|worker| worker.values.is_empty()) => {
-                count += named.len();
-            }
-            Ok(Some(_)) => return true,
-            Err(_) if comment.text.contains(['=', '＝']) => return true,
-            // `-- worker A, B: id 7` is a slip, and `-- worker table: one row each` a remark.
-            Err(_) => {
-                let names = comment.text.split([':', '：']).next().unwrap_or_default();
-                count += names.split([',', '，', '、']).count();
-            }
-        }
-    }
-    count >= 2
+    let Some(first) = tokens.iter().position(is_about_workers) else { return false };
+    let below = &tokens[first..];
+
+    let has_work = below.split(|token| token.is(";")).any(|statement| {
+        let keyword = statement.iter().find(|token| token.kind != Kind::Comment);
+        keyword.is_some_and(|keyword| keyword.is_any(&WORK))
+    });
+    let comments = || tokens.iter().filter(|token| token.kind == Kind::Comment);
+    let has_special_comment = comments().any(|comment| {
+        near_comment(&comment.text, &[RESULT, NEVER, NO_LOCK, TAKES_LOCK]).is_some()
+    });
+    let has_value = below.iter().any(|token| token.kind == Kind::Value);
+    let named = comments().filter(|comment| is_about_workers(comment)).map(count_names);
+
+    has_work && (has_special_comment || has_value || named.sum::<usize>() >= 2)
+}
+
+/// Whether a token is a comment whose first word is "worker" or "workers".
+fn is_about_workers(token: &Token) -> bool {
+    let mut words = token.text.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
+    let first = words.find(|word| !word.is_empty()).unwrap_or_default().to_lowercase();
+    token.kind == Kind::Comment && ["worker", "workers"].contains(&first.as_str())
+}
+
+/// How many names a comment about workers lists, whether or not it can be read.
+fn count_names(comment: &Token) -> usize {
+    let names = comment.text.split([':', '：']).next().unwrap_or_default();
+    names.split([',', '，', '、']).count()
 }
 
 /// The workers of `-- worker A, B: id = 7`. `None` for any other comment.
