@@ -125,7 +125,7 @@ fn check_has_a_line_for_each_result_and_the_worst_status_counts() {
     assert_eq!((code, out), (Some(0), format!("{good}: all 8 expectations met\n")));
     let (code, out, _) = fencelab(&["check", &good, &unmet], "");
     assert_eq!((code, out.lines().count()), (Some(1), 2));
-    assert!(out.contains("seed-wrong.tl:8: Expected: the token is 43."), "{out}");
+    assert!(out.contains("seed-wrong.tl:8: error: Expected: the token is 43."), "{out}");
     let (code, out, err) = fencelab(&["check", &bad, &unmet, "no/such.tl", "--lang", "zh"], "");
     assert_eq!(code, Some(2));
     assert!(
@@ -144,7 +144,9 @@ fn fmt_rewrites_files_or_says_which_it_would() {
     let neat = "lock L  lease 10s\nA acquire\n";
     assert_eq!(std::fs::read_to_string(&file).expect("it is there"), neat);
     assert_eq!(fencelab(&["fmt", "--check", path], "").0, Some(0));
-    assert_eq!(fencelab(&["fmt", "-"], "A   acquire\n").1, "A   acquire\n", "unreadable");
+    let (code, out, err) = fencelab(&["fmt", "-"], "A   acquire\n");
+    assert_eq!((code, out.as_str()), (Some(0), "A   acquire\n"), "unreadable");
+    assert!(err.contains("error"), "{err}");
     assert_eq!(fencelab(&["fmt", "-"], "lock L lease 10s\n").1, "lock L  lease 10s\n");
     assert_eq!(fencelab(&["fmt", "no/such.tl"], "").0, Some(2));
 }

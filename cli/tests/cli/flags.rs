@@ -60,7 +60,10 @@ fn among_several_inputs_a_flag_is_for_those_that_can_use_it() {
     let (status, out, _) = fencelab_in(&folder, "check script.sql docs --deny deadlock");
     assert!(status == Some(0) && out.contains("--deny applies only to SQL scripts"), "{out}");
     let (status, out, _) = fencelab_in(&folder, "check script.sql mixed --out-of-order");
-    assert!(status == Some(2) && out.contains("script.sql: --out-of-order isn't for"), "{out}");
+    assert!(
+        status == Some(2) && out.contains("script.sql: error: --out-of-order isn't for"),
+        "{out}"
+    );
 }
 
 #[test]

@@ -77,15 +77,20 @@ fn a_mistake_is_told_with_its_file_and_line() {
         ),
         ("late.tl", "A acquire", "A aquire", "late.tl:5: "),
         ("late.tl", "A acquire", "A acquire -> denied", "late.tl:5: "),
-        ("en.md", "{{timeline late}}", "{{timeline soon}}", "en.md:3: there is no timeline `soon`"),
+        (
+            "en.md",
+            "{{timeline late}}",
+            "{{timeline soon}}",
+            "en.md:3: error: there is no timeline `soon`",
+        ),
         ("en.md", "{{lease late L}}", "{{lease late M}}", "en.md:5: "),
         (
             "en.md",
             "The holder",
             "[B](javascript:alert(1))",
-            "en.md:1: `javascript:alert(1)` leads nowhere",
+            "en.md:1: error: `javascript:alert(1)` leads nowhere",
         ),
-        ("en.md", "The holder", "![B](b.png)", "en.md:1: b.png: there is no such file"),
+        ("en.md", "The holder", "![B](b.png)", "en.md:1: error: b.png: there is no such file"),
         (
             "en.md",
             "The holder",
@@ -281,7 +286,10 @@ fn a_lesson_without_a_title_is_refused() {
     fs::create_dir(&other).expect("made");
     fs::write(other.join("en.md"), "Text.\n").expect("written");
     let (code, out, err) = fencelab(&["check", lessons], "");
-    assert!(code != Some(0) && out.contains("en.md:1: this lesson has no title"), "{out}{err}");
+    assert!(
+        code != Some(0) && out.contains("en.md:1: error: this lesson has no title"),
+        "{out}{err}"
+    );
 }
 
 #[test]

@@ -47,10 +47,10 @@ fn a_timeline_is_run_and_its_lines_are_those_of_the_page() {
     let page = format!("# Notes\r\n\r\n```timeline ask=\"Why, then?\"\n{LATE}```\n");
     for (piece, by, status, said) in [
         ("Notes", "Notes", 0, "1.md:3: all 1 expectations met"),
-        ("accepted", "rejected", 1, "1.md:8: Expected: the store rejects"),
+        ("accepted", "rejected", 1, "1.md:8: error: Expected: the store rejects"),
         ("A pause", "A puase", 2, "1.md:7: "),
-        ("ask=", "handle=", 2, "1.md:3: handle: "),
-        ("timeline", "fencelab-qiuz", 2, "1.md:3: there is no language"),
+        ("ask=", "handle=", 2, "1.md:3: error: handle: "),
+        ("timeline", "fencelab-qiuz", 2, "1.md:3: error: there is no language"),
     ] {
         let (code, out) = check("page-timeline", &[&page.replace(piece, by)]);
         assert!(code == Some(status) && out.starts_with(said), "{by}: {code:?} {out}");

@@ -58,7 +58,14 @@ test("buttons and keys go through the steps from an empty picture, and the page 
 
   await figure.getByRole("button", { name: "Next step" }).click();
   await showsStep(figure, "A gets the lock");
-  for (const key of ["ArrowRight", "ArrowLeft", "ArrowLeft", "ArrowLeft"]) await tab.keyboard.press(key);
+  // On a busy machine, two keys could come before one drawing, and make one event.
+  await tab.keyboard.press("ArrowRight");
+  await showsStep(figure, "A stops for garbage collection");
+  await tab.keyboard.press("ArrowLeft");
+  await showsStep(figure, "A gets the lock");
+  await tab.keyboard.press("ArrowLeft");
+  await tab.waitForFunction("steps.at(-1).step === 0");
+  await tab.keyboard.press("ArrowLeft");
   await figure.getByRole("button", { name: "Show all" }).click();
 
   const steps = await tab.evaluate("steps");

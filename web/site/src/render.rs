@@ -32,6 +32,7 @@ pub mod recipe;
 pub mod review;
 mod sanitize;
 pub mod search;
+pub mod search_index;
 mod sections;
 pub mod self_test;
 pub mod slides;

@@ -23,7 +23,7 @@ use crate::{
         package::{Attempts, Medium},
         page::{self, Page, Site},
         place::{self, Place},
-        recipe, review, search, self_test,
+        recipe, review, search, search_index, self_test,
         slides::slides,
         takeaway, teach,
     },
@@ -419,7 +419,7 @@ impl<'a> Lister<'a> {
         self.file("review/cards.tsv", move || Ok(review::cards(book, lang)));
         self.page(search::PATH, "tool", search::about(lang), move || Ok(search::body(book, lang)));
         self.file(&format!("{}{}", search::PATH, search::INDEX), move || {
-            Ok(json!(search::entries(book, lang)).to_string())
+            Ok(json!(search_index::entries(book, lang)).to_string())
         });
     }
 
@@ -434,7 +434,7 @@ impl<'a> Lister<'a> {
             }
         }
         self.file(&format!("{}{}", manual::PATH, search::INDEX), || {
-            Ok(json!(search::manual_entries(manual)).to_string())
+            Ok(json!(search_index::manual_entries(manual)).to_string())
         });
     }
 
