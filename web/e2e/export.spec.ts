@@ -71,7 +71,7 @@ for (const colorScheme of ["light", "dark"] as const) {
       // The file ends below the axis, without the slider.
       const height = Number(/height="([\d.]+)"/.exec(svg)?.[1]);
       expect((shown[1] ?? 0) - height).toBe(70);
-      expect(svg).not.toContain("假如");
+      expect(svg).not.toContain("的时刻");
       expect(png.bytes.subarray(0, 8).toString("latin1")).toBe("\x89PNG\r\n\x1a\n");
       // It has a margin of 16 pixels, and the verdict in one line above it.
       expect(Math.abs(png.bytes.readUInt32BE(16) - 2 * ((shown[0] ?? 0) + 32))).toBeLessThanOrEqual(2);

@@ -184,9 +184,9 @@ fn a_drawing_has_the_title_the_question_and_the_notes_as_text() {
 fn a_drawing_has_a_slider_only_if_it_is_asked_for() {
     let text = "lock L  on 3 nodes\n0s L node 1 crash 1s\n0.5s A acquire\n1s L node 3 crash 2s drag\n4s B acquire\n";
     let (_, plain, _) = fencelab(&["draw", "-", "--lang", "en"], text);
-    assert!(plain.contains("node 3 down") && !plain.contains("is back"), "{plain}");
+    assert!(plain.contains("node 3 down") && !plain.contains("restarts"), "{plain}");
     let (_, with_slider, _) = fencelab(&["draw", "-", "--slider", "--lang", "en"], text);
-    assert!(with_slider.contains(">node 3<") && with_slider.contains("is back"), "{with_slider}");
+    assert!(with_slider.contains(">node 3<") && with_slider.contains("restarts"), "{with_slider}");
 }
 
 #[test]

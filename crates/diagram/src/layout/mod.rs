@@ -8,7 +8,7 @@ mod skips;
 pub mod strips;
 #[cfg(test)]
 mod tests;
-mod wrap;
+pub(crate) mod wrap;
 
 pub use figure_axis::FigureAxis;
 pub use skips::Moment;

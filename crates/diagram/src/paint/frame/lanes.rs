@@ -66,7 +66,11 @@ fn name(canvas: &Canvas, strip: &Strip) -> Shape {
 
 /// Words in the column of names, around this y.
 pub fn in_column(canvas: &Canvas, name: &str, y: f64) -> Shape {
-    let lines = names::wrap(name, canvas.layout.names);
+    lines_in_column(canvas, names::wrap(name, canvas.layout.names), y)
+}
+
+/// Lines that already fit the column of names, around this y.
+pub fn lines_in_column(canvas: &Canvas, lines: Vec<String>, y: f64) -> Shape {
     let height: f64 = lines.iter().skip(1).map(|_| LINE).sum();
     let mut y = (y - height / 2.0).max(10.0) + 4.0;
     let mut shape = group();

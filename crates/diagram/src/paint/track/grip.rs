@@ -121,7 +121,7 @@ impl<'a> Grip<'a> {
         let (handle, (least, most), [name, value]) =
             (self.handle, self.limits, self.spoken.clone());
         let (x, y) = (layout.x(handle.at), track::y(layout));
-        let is_setting = track::words::setting(handle.kind, lang).is_some();
+        let is_setting = track::name::setting(handle.kind, lang).is_some();
         let time = if is_setting { handle.value } else { handle.at };
         let is_in_minutes = layout.has_minutes && time >= Ms(60_000);
         let label = if is_in_minutes { layout.spell(time) } else { words::time(time, lang) };

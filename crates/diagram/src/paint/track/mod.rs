@@ -2,6 +2,7 @@
 
 pub mod grip;
 mod labels;
+mod name;
 mod words;
 
 use super::{
@@ -36,8 +37,8 @@ fn handle<'a>(canvas: &Canvas<'a>) -> Option<&'a Handle> {
 /// Its name, in the column of names.
 pub(super) fn name(canvas: &Canvas) -> Shape {
     group().class("fl-track-name").with_all(handle(canvas).map(|handle| {
-        let name = words::what_moves(handle, canvas.story.timeline(), canvas.lang);
-        lanes::in_column(canvas, &name, y(canvas.layout))
+        let lines = name::lines(handle, canvas.story.timeline(), canvas.layout.names, canvas.lang);
+        lanes::lines_in_column(canvas, lines, y(canvas.layout))
     }))
 }
 

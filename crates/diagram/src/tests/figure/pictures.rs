@@ -136,9 +136,55 @@ fn equal_tokens_are_not_out_of_order() {
     }
 }
 
+/// The lines beside the track. `lock L` and `store S` leave them the narrowest column there is.
+fn track_name(lines: &str, lang: Lang) -> Vec<String> {
+    let svg = drawn(&figure(&format!("lock L\nstore S\n{lines}")), lang);
+    let (_, name) = svg.split_once("fl-track-name").expect("it has a track");
+    let (name, _) = name.split_once("</g>").expect("the name ends");
+    words(name).into_iter().map(str::to_owned).collect()
+}
+
 #[test]
-fn a_paused_client_wakes_up_and_is_not_restored() {
-    assert!(words(&drawn(&figure(FIRST), Lang::Zh)).contains(&"这时醒来"));
+fn a_track_says_what_its_slider_sets() {
+    for (dragged, english, chinese) in [
+        ("2s A pause 18s drag", "A wakes up at", "A醒来的时刻"),
+        ("2s drag A pause 18s", "A is paused at", "A暂停的时刻"),
+        ("2s drag A crash", "A crashes at", "A崩溃的时刻"),
+        ("2s drag B acquire", "B asks for the lock at", "B申请锁的时刻"),
+        ("2s drag A renew", "A renews the lock at", "A续期的时刻"),
+        ("2s drag A release", "A unlocks at", "A释放锁的时刻"),
+        ("2s drag A raise", "A raises the fence at", "A抬高水位的时刻"),
+        ("2s drag A check then write \"b\"", "A checks the lock at", "A检查锁的时刻"),
+        ("2s A write \"b\" delay 3s drag", "write arrives at", "写入送达的时刻"),
+        ("2s drag L failover", "failover at", "主从切换的时刻"),
+    ] {
+        let lines = format!("0s A acquire\n{dragged}\n5s A write \"a\"");
+        assert_eq!(track_name(&lines, Lang::En).join(" "), english);
+        assert_eq!(track_name(&lines, Lang::Zh).concat(), chinese);
+    }
+}
+
+#[test]
+fn a_long_name_leaves_a_track_its_verb() {
+    let who = "\"the nightly billing worker of the second region\"";
+    let lines = format!("0s {who} acquire\n2s {who} pause 18s drag\n5s {who} write \"a\"");
+    for (lang, end) in [(Lang::En, "wakes up at"), (Lang::Zh, "醒来 的时刻")] {
+        let name = track_name(&lines, lang);
+        assert!(name.len() <= 4 && name.join(" ").ends_with(end), "{name:?}");
+    }
+}
+
+#[test]
+fn a_band_says_what_became_of_the_write() {
+    // A long pause makes the last band wide enough for its longer words.
+    let late = FIRST.replace("pause 7s", "pause 25s drag");
+    let fenced = late.replace("any", "token > seen");
+    let checked = late.replace("A write", "A check then write");
+    for (text, word) in [(fenced, "write rejected"), (checked, "write skipped")] {
+        let svg = drawn(&figure(&text), Lang::En);
+        let said = words(&svg);
+        assert!(said.contains(&word), "{said:?}");
+    }
 }
 
 #[test]
