@@ -6,8 +6,8 @@ import { test } from "./fixtures";
 import { LANGS, resize, Timeline, uncover, wake, type Lang, withoutLabPage } from "./lesson";
 
 const WORDS = {
-  zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B的价格95没了：A迟到的90把它覆盖了。", why: "41 < 42", reset: "重置" },
-  en: { handle: "Length of A's pause", older: "reject older tokens", lost: "B's price of 95 is gone: A's late 90 has overwritten it.", why: "41 < 42", reset: "Reset" },
+  zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B把价格改成了95，A迟到的写入又把它改成了90。", why: "41 < 42", reset: "重置" },
+  en: { handle: "Length of A's pause", older: "reject older tokens", lost: "B set the price to 95. Then A's late write put it back to 90.", why: "41 < 42", reset: "Reset" },
 } as const;
 
 async function open(page: Page, lang: Lang): Promise<Locator> {

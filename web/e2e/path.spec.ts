@@ -28,8 +28,8 @@ test("the big buttons lead from the front page to the interview", async ({ page 
     await root.locator(".fl-onward, .fl-aside").click();
     // Lesson 4 goes on below its challenge.
     if (id === "sql-price") {
-      await expect(page.locator("#one-update")).toBeFocused();
-      await expect(page.locator("#one-update")).toBeInViewport();
+      await expect(page.locator("#check")).toBeFocused();
+      await expect(page.locator("#check")).toBeInViewport();
       await page.locator("nav .go:not(.quiet)").click();
     }
   }
@@ -132,10 +132,11 @@ test("no Chinese headline of the course wraps inside a word", async ({ page }) =
   expect(broken).toEqual([]);
 });
 
-test("the front page says what a token is above its figure, whose track names each outcome", async ({ page }) => {
+test("the front page tells the story above its figure, whose track names each outcome", async ({ page }) => {
   await page.goto("/en/");
   await wake(page, "main > fencelab-timeline");
-  await expect(page.locator("main > p:has(+ fencelab-timeline)")).toContainText("a number, its token: 41");
+  const story = page.locator("main > p:has(+ fencelab-timeline)");
+  await expect(story).toContainText(/clients, A and B.*price.*90.*95.*a number, its token: 41/);
   const fromLeft = (labels: Element[]): string[] =>
     labels
       .sort((one, other) => one.getBoundingClientRect().x - other.getBoundingClientRect().x)
@@ -152,6 +153,22 @@ for (const lang of LANGS) {
     for (const part of [".fl-svg", "main .go"]) await expect(page.locator(part).first()).toBeInViewport({ ratio: 1 });
   });
 }
+
+test("a link to the front page's questions unfolds them", async ({ page }) => {
+  await page.goto("/zh/#questions");
+  await expect(page.locator("main .questions a").first()).toBeInViewport();
+});
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
+  test("the front page's questions are folded, and a key unfolds them", async ({ page }) => {
+    await page.goto("/en/");
+    const links = page.locator("main .questions a");
+    await expect(links.first()).toBeHidden();
+    await page.locator("summary:has(#questions)").press("Enter");
+    await expect(links.last()).toBeVisible();
+  });
+});
 
 test("on a wide screen, a lesson's title, prose and figures have one left edge", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });

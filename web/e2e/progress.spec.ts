@@ -104,7 +104,7 @@ test("lesson 4 prints its statement, and a reader who has seen it earns the star
   await check(root, "safe", FENCED);
   await expect(root.locator(".fl-stars")).toHaveAttribute("data-star", "first");
   await page.goto("/en/takeaway/");
-  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /equal one.*I wrote this/s);
+  await expect(page.locator(".takeaway img")).toHaveAttribute("alt", /equal token.*I wrote this/s);
 });
 
 test("a wrong choice takes the colour of its mark", async ({ page }) => {
