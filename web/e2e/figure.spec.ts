@@ -7,7 +7,7 @@ import { LANGS, resize, Timeline, uncover, wake, type Lang, withoutLabPage } fro
 
 const WORDS = {
   zh: { handle: "A的暂停时长", older: "拒绝过时令牌", lost: "B把价格改成了95，A迟到的写入又把它改成了90。", why: "41 < 42", reset: "重置" },
-  en: { handle: "Length of A's pause", older: "reject older tokens", lost: "B set the price to 95. Then A's late write put it back to 90.", why: "41 < 42", reset: "Reset" },
+  en: { handle: "Length of A's pause", older: "reject older tokens", lost: "B set the price to 95. Then A's late write replaced it with 90.", why: "41 < 42", reset: "Reset" },
 } as const;
 
 async function open(page: Page, lang: Lang): Promise<Locator> {

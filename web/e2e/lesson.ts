@@ -27,7 +27,7 @@ export const WORDS = {
     refused: "Blocked: S rejected A's write (stale token).",
     overwritten: "A overwrote B's acknowledged write in S.",
     inFigure: { refused: "Blocked: the database rejected A's write (stale token).", overwritten: "A overwrote B's acknowledged write in the database." },
-    inLesson: { refused: "A's 41 is lower than 42, so it's rejected. B's price of 95 stays.", overwritten: "B set the price to 95. Then A's late write put it back to 90." },
+    inLesson: { refused: "A's 41 is lower than 42, so it's rejected. B's price of 95 stays.", overwritten: "B set the price to 95. Then A's late write replaced it with 90." },
     pause: "Length of A's pause",
     inLab: "Open in the lab",
     text: "The timeline as text",
