@@ -37,7 +37,7 @@ test("after a panic what was typed is saved, and all first pictures are there", 
   // No other island mounts any more.
   const quiz = page.locator("fencelab-quiz").last();
   await quiz.scrollIntoViewIfNeeded();
-  await expect(quiz).toContainText("the team added two precautions");
+  await expect(quiz).toContainText("the team added a renewal and a check");
   await expect(quiz).not.toHaveAttribute("data-awake");
   await card.getByRole("button", { name: "Reload" }).click();
   await timeline.button("Your last version").click();

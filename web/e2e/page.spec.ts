@@ -13,7 +13,7 @@ for (const lang of LANGS) {
       await expect(seed.locator("svg")).toBeVisible();
       await expect(seed.locator("pre")).toContainText("A pause 30s");
       await expect(seed.getByRole("table")).toContainText("41");
-      await expect(page.locator("fencelab-quiz").last()).toContainText(lang === "zh" ? "加了两道保险" : "added two precautions");
+      await expect(page.locator("fencelab-quiz").last()).toContainText(lang === "zh" ? "加了续期和确认" : "added a renewal and a check");
       // No control is shown that wouldn't work.
       await expect(seed.locator("[data-stop], [role=slider]")).toHaveCount(0);
       await expect(seed.locator("button:not(:disabled)")).toHaveCount(0);
@@ -131,7 +131,7 @@ test("when the data of a quiz does not load, its questions can be read, with a n
   const quiz = page.locator("fencelab-quiz").last();
   await quiz.scrollIntoViewIfNeeded();
   await expect(quiz.locator(".fl-note-failed")).toContainText("couldn't be loaded");
-  await expect(quiz).toContainText("added two precautions");
+  await expect(quiz).toContainText("added a renewal and a check");
   broken = false;
   await quiz.getByRole("button", { name: "Try again" }).click();
   await expect(quiz).toHaveAttribute("data-awake");

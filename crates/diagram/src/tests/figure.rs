@@ -77,7 +77,7 @@ fn a_crash_is_not_called_a_pause() {
         let figure = Figure::new(&text, Rc::new(Setup { handle, ..Setup::default() }));
         let handle = figure.handle().expect("there is one");
         let said = to_drag(handle, figure.story.timeline(), Lang::En);
-        assert_eq!(said, format!("Drag the moment at which {who} is back after its crash."));
+        assert_eq!(said, format!("Drag the moment at which {who} restarts after its crash."));
         assert!(figure.spoken_value(handle, Lang::En).starts_with("down for 5"));
     }
 }

@@ -65,7 +65,7 @@ pub fn to_drag(handle: &Handle, timeline: &Timeline, lang: Lang) -> String {
                 }
                 _ => who.to_string(),
             };
-            say!(lang, zh: "拖动{who}崩溃后重启的时刻。", en: "Drag the moment at which {who} is back after its crash.")
+            say!(lang, zh: "拖动{who}崩溃后重启的时刻。", en: "Drag the moment at which {who} restarts after its crash.")
         }
         (HandleKind::PauseEnd, _) => {
             say!(lang, zh: "拖动{who}暂停的右端。", en: "Drag the end of {who}'s pause.")
