@@ -17,8 +17,8 @@ const STUDENTS_MAX: usize = 200;
 pub fn about(book: &Book, lang: Lang) -> (&'static str, &'static str) {
     let description = if book.class.is_some() {
         pick!(lang,
-            zh: "直接讲一节现成的课，再看看全班有哪些误解。学生不用安装，也不用注册。",
-            en: "Teach a ready-made class, and see what your students believe. Students don't install anything or sign up.",
+            zh: "直接讲一节现成的课，或者把图和题目嵌入你的页面，再看看全班有哪些误解。学生不用安装，也不用注册。",
+            en: "Teach a ready-made class or embed a part of the course, and see what your students believe. Students don't install anything or sign up.",
         )
     } else {
         pick!(lang,
