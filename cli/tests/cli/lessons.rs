@@ -55,7 +55,7 @@ fn the_first_lesson_has_no_mistake_in_either_language() {
 fn a_mistake_is_told_with_its_file_and_line() {
     fs::write(folder("outside").join("secret.tl"), "lock L\n").expect("written");
     for (place, (file, piece, by, told)) in [
-        ("lesson.toml", "title =", "titel =", "lesson.toml:4: unknown field `titel`"),
+        ("lesson.toml", "title =", "titel =", "lesson.toml:4: error: unknown field `titel`"),
         ("lesson.toml", "minutes = 3", "minutes = three", "lesson.toml:6: "),
         ("lesson.toml", "\"late.tl\"", "\"lost.tl\"", "lost.tl: there is no such file"),
         ("lesson.toml", "\"late.tl\"", "\"../../outside/secret.tl\"", "this leads out of"),
@@ -233,10 +233,10 @@ fn texts_may_come_from_any_editor_and_are_whole_or_refused() {
     let prose = first.join("en.md");
     let marks = "{{outcome late}} ".repeat(501);
     for (bytes, told) in [
-        (&b"a\ncaf\xe9\n"[..], "en.md:2: line 2 is not UTF-8"),
+        (&b"a\ncaf\xe9\n"[..], "en.md:2: error: line 2 is not UTF-8"),
         (b"a\0b\0c\0", "UTF-16 without a byte order mark"),
-        (&vec![b'a'; 2 << 20], "en.md: too long"),
-        (marks.as_bytes(), "en.md: more than 500"),
+        (&vec![b'a'; 2 << 20], "en.md: error: too long"),
+        (marks.as_bytes(), "en.md: error: more than 500"),
     ] {
         fs::write(&prose, bytes).expect("written");
         let (code, out, _) = fencelab(&["check", path(&folder)], "");

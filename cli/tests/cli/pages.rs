@@ -33,9 +33,9 @@ fn a_right_key_passes_and_a_wrong_one_is_named_with_its_line() {
             0,
             ":23: proof of the key: It can go wrong: acknowledged write lost",
         ),
-        ("renewed.wrong.md", "en", 1, ":15: the option that's marked as right says yes"),
+        ("renewed.wrong.md", "en", 1, ":15: error: the option that's marked as right says yes"),
         ("renewed.wrong.md", "en", 1, "\n    11s  B acquire\n"),
-        ("renewed.wrong.md", "zh", 1, ":15: 标为正确的选项"),
+        ("renewed.wrong.md", "zh", 1, ":15: 错误：标为正确的选项"),
     ] {
         let (code, out, _) = fencelab(&["check", &format!("{CASES}/{name}"), "--lang", lang], "");
         assert!(code == Some(status) && out.contains(said), "{name}: {code:?} {out}");

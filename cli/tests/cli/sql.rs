@@ -102,7 +102,7 @@ fn every_mistake_is_printed() {
     assert_eq!(fencelab(&["explore", "-"], &text).1.matches("error[sql-").count(), 2);
     let (_, json, _) = fencelab(&["explore", "-", "--json"], &text);
     assert_eq!(json.matches("\"code\"").count(), 2);
-    assert!(fencelab(&["check", "-"], &text).1.contains("\n-:9: there's no column `di`"));
+    assert!(fencelab(&["check", "-"], &text).1.contains("\n-:9: error: there's no column `di`"));
 }
 
 #[test]
@@ -301,13 +301,13 @@ fn a_challenge_gets_a_verdict_for_each_fix_or_the_line_of_its_mistake() {
         (
             "hints =",
             "faults = [\"delay\"]\nhints =",
-            ["(faults): a challenge's faults", "faults只能是"],
+            ["(faults): error: a challenge's faults", "faults只能是"],
         ),
         ("-- worker B", "-- worker B, D, E", ["two to four workers", "需要2到4个worker"]),
         (
             "(3, 60, 4999999990)",
             "(3, 60)",
-            ["(further_data): with further data 1", "用第1组数据时"],
+            ["(further_data): error: with further data 1", "用第1组数据时"],
         ),
         (
             "id = :id AND fence < :token",

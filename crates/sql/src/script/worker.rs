@@ -2,7 +2,7 @@
 
 use super::{
     comment::{NEVER, NO_LOCK, RESULT, TAKES_LOCK, near_comment},
-    lex::{Dialect, Kind, Token, tokens},
+    lex::{Dialect, Kind, Token, tokens, tokens_of_file},
     mistake::{Mistake, Problem},
     value::{Value, Values},
 };
@@ -26,7 +26,7 @@ pub struct Worker {
 /// that comment, and either several workers or something that only scripts have, such as `:token` or `-- result`.
 #[must_use]
 pub fn is_script(text: &str) -> bool {
-    let (tokens, _) = tokens(text, 1);
+    let (tokens, _) = tokens_of_file(None, text);
     let Some(first) = tokens.iter().position(is_about_workers) else { return false };
     let below = &tokens[first..];
 
