@@ -57,7 +57,7 @@ fn a_mistake_is_told_with_its_file_and_line() {
     for (place, (file, piece, by, told)) in [
         ("lesson.toml", "title =", "titel =", "lesson.toml:4: error: unknown field `titel`"),
         ("lesson.toml", "minutes = 3", "minutes = three", "lesson.toml:6: "),
-        ("lesson.toml", "\"late.tl\"", "\"lost.tl\"", "lost.tl: there is no such file"),
+        ("lesson.toml", "\"late.tl\"", "\"lost.tl\"", "lost.tl: error: there is no such file"),
         ("lesson.toml", "\"late.tl\"", "\"../../outside/secret.tl\"", "this leads out of"),
         ("lesson.toml", "\"late.tl\"", "\"/../outside/secret.tl\"", "this leads out of"),
         ("lesson.toml", "late = ", "\"../late\" = ", "`../late` becomes part of an address"),
