@@ -16,9 +16,12 @@ use std::{
 /// Folders of other people's files and of copies. They're left out even where no `.gitignore` says so.
 const GENERATED: [&str; 2] = ["node_modules", "target"];
 
-/// The folders beside lessons that are checked with them, or that `build` writes.
-const BESIDE_LESSONS: [&str; 8] =
-    ["levels", "teach", "questions", "incidents", "systems", "field", "lab", "site"];
+/// The folders beside lessons that are checked with them.
+const BESIDE_LESSONS: [&str; 7] =
+    ["levels", "teach", "questions", "incidents", "systems", "field", "lab"];
+
+/// A file that tells a site that `build` has written, with its copies of the lessons' files, from a folder of your own.
+const IN_BUILT_SITE: &str = "fencelab-notices.txt";
 
 /// The files with an ending of ours and the folders of lessons, sorted by path. The log gets what can't be listed.
 ///
@@ -72,6 +75,7 @@ fn is_part_of(lessons: &Path, path: &Path) -> bool {
     is_meant_as_lesson(lessons)
         || is_lesson(&lessons.join(name))
         || BESIDE_LESSONS.iter().any(|beside| name == *beside)
+        || lessons.join(name).join(IN_BUILT_SITE).is_file()
 }
 
 /// Whether the settings of lessons name a file beside them, as `/shared/late.tl` or `../shared/late.tl`.

@@ -98,6 +98,8 @@ fn a_damaged_file_of_ours_is_not_skipped() {
         ("long.md", long.as_str()),
         ("misspelt.md", &PAGE.replace("timeline", "timelin")),
         ("one-worker.sql", "-- worker A: id = 7\nSELECT :id;\n"),
+        ("open-quote.sql", "SELECT 'a;\n-- worker A, B\nSELECT 1;\n"),
+        ("keyword.sql", "-- worker A, B\nUPDTE t SET n = 1;\n"),
         ("no-equals.sql", "-- worker A, B: id 7\nSELECT 1;\n"),
     ] {
         let folder = folder_with("damaged", &[("good.tl", GOOD), (name, text)]);
@@ -125,11 +127,13 @@ fn a_script_with_a_sloppy_worker_line_is_not_skipped() {
 }
 
 #[test]
-fn a_migration_about_workers_is_skipped() {
+fn a_migration_or_a_query_about_workers_is_skipped() {
     for migration in [
         "-- worker heartbeats, leases\nCREATE TABLE w (id int);\n",
         "-- worker pool\nCREATE TABLE p (id int);\n-- worker queue\nCREATE TABLE q (id int);\n",
         "-- worker status: 0 = idle, 1 = busy\nALTER TABLE w ADD status int;\n",
+        "-- Worker queries\nSELECT * FROM job WHERE id = :id;\n",
+        "-- Worker claims the next job, oldest first\nSELECT id FROM job;\n",
         "-- Worker settings: timeout = 30\nINSERT INTO setting VALUES ('timeout', 30);\n",
     ] {
         let folder = folder_with("migration", &[("a.sql", migration), ("good.tl", GOOD)]);
@@ -146,15 +150,16 @@ fn lessons_hide_only_their_own_files() {
         ("course/01-first/unused.tl", BAD),
         ("course/extra.tl", BAD),
         ("course/shared/late.tl", GOOD),
-        ("course/site/copy.tl", BAD),
-        ("course/sql/price.sql", SCRIPT),
+        ("course/built/copy.tl", BAD),
+        ("course/built/fencelab-notices.txt", ""),
+        ("course/site/price.sql", SCRIPT),
     ];
     let folder = folder_with("beside-lessons", &files);
     for path in [".", "course"] {
         let (status, all) = checked(&folder, path);
         assert_eq!(
             all,
-            ["lessons course", "timeline course/extra.tl", "script course/sql/price.sql"]
+            ["lessons course", "timeline course/extra.tl", "script course/site/price.sql"]
         );
         assert_eq!(status, Some(2));
     }

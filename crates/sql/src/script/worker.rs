@@ -7,9 +7,14 @@ use super::{
     value::{Value, Values},
 };
 
-/// The first words of queries and writes.
-const WORK: [&str; 8] =
-    ["SELECT", "INSERT", "UPDATE", "DELETE", "REPLACE", "MERGE", "WITH", "CALL"];
+/// The first words of statements that change the schema or frame a migration.
+const MIGRATING: [&str; 11] = [
+    "CREATE", "ALTER", "DROP", "RENAME", "COMMENT", "GRANT", "REVOKE", "SET", "PRAGMA", "BEGIN",
+    "COMMIT",
+];
+
+/// The words up to a comma in a sloppy worker's line, as in `-- worker A (cron)`. More words make a sentence.
+const WORDS_MAX: usize = 3;
 
 /// A request.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -20,41 +25,56 @@ pub struct Worker {
     pub values: Values,
 }
 
-/// Whether SQL is meant as a script, even one with a mistake in its `-- worker` line.
+/// Whether SQL is meant as a script, even one with a typo.
 ///
-/// A migration may have a comment such as `-- worker heartbeats, leases`. So a script also has a query or a write below
-/// that comment, and either several workers or something that only scripts have, such as `:token` or `-- result`.
+/// A migration may have a comment such as `-- worker heartbeats, leases`. So a script also has more than changes of
+/// the schema below that comment, and either several workers or something that only scripts have, such as `-- result`.
 #[must_use]
 pub fn is_script(text: &str) -> bool {
-    let (tokens, _) = tokens_of_file(None, text);
-    let Some(first) = tokens.iter().position(is_about_workers) else { return false };
+    let (tokens, mistakes) = tokens_of_file(None, text);
+    // A quote that is never closed hides the comments after it.
+    if mistakes.iter().any(|mistake| matches!(mistake.problem, Problem::Unclosed(_))) {
+        let comments = text.lines().filter_map(|line| line.trim_start().strip_prefix("--"));
+        return comments.filter(|text| is_about_workers(text)).map(count_names).sum::<usize>() >= 2;
+    }
+
+    let is_worker_line =
+        |token: &Token| token.kind == Kind::Comment && is_about_workers(&token.text);
+    let Some(first) = tokens.iter().position(is_worker_line) else { return false };
     let below = &tokens[first..];
+    let worker_lines = || below.iter().filter(|token| is_worker_line(token));
 
     let has_work = below.split(|token| token.is(";")).any(|statement| {
         let keyword = statement.iter().find(|token| token.kind != Kind::Comment);
-        keyword.is_some_and(|keyword| keyword.is_any(&WORK))
+        keyword.is_some_and(|keyword| !keyword.is_any(&MIGRATING))
     });
-    let comments = || tokens.iter().filter(|token| token.kind == Kind::Comment);
-    let has_special_comment = comments().any(|comment| {
-        near_comment(&comment.text, &[RESULT, NEVER, NO_LOCK, TAKES_LOCK]).is_some()
+    let has_special_comment = tokens.iter().any(|token| {
+        let special = [RESULT, NEVER, NO_LOCK, TAKES_LOCK];
+        token.kind == Kind::Comment && near_comment(&token.text, &special).is_some()
     });
-    let has_value = below.iter().any(|token| token.kind == Kind::Value);
-    let named = comments().filter(|comment| is_about_workers(comment)).map(count_names);
+    let is_given = |name: &str| {
+        worker_lines().any(|line| line.text.contains(['=', '＝']) && line.text.contains(name))
+    };
+    let mut values = below.iter().filter(|token| token.kind == Kind::Value);
+    let has_our_value = values.any(|value| value.text == "token" || is_given(&value.text));
+    let names: usize = worker_lines().map(|line| count_names(&line.text)).sum();
 
-    has_work && (has_special_comment || has_value || named.sum::<usize>() >= 2)
+    has_work && (has_special_comment || has_our_value || names >= 2)
 }
 
-/// Whether a token is a comment whose first word is "worker" or "workers".
-fn is_about_workers(token: &Token) -> bool {
-    let mut words = token.text.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
+/// Whether a comment's first word is "worker" or "workers".
+fn is_about_workers(comment: &str) -> bool {
+    let mut words = comment.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
     let first = words.find(|word| !word.is_empty()).unwrap_or_default().to_lowercase();
-    token.kind == Kind::Comment && ["worker", "workers"].contains(&first.as_str())
+    ["worker", "workers"].contains(&first.as_str())
 }
 
-/// How many names a comment about workers lists, whether or not it can be read.
-fn count_names(comment: &Token) -> usize {
-    let names = comment.text.split([':', '：']).next().unwrap_or_default();
-    names.split([',', '，', '、']).count()
+/// How many names a comment about workers lists, whether or not it can be read. A sentence lists none.
+fn count_names(comment: &str) -> usize {
+    let list = comment.split([':', '：']).next().unwrap_or_default();
+    let names = || list.split([',', '，', '、']);
+    let is_sentence = names().any(|name| name.split_whitespace().count() > WORDS_MAX);
+    if is_sentence { 0 } else { names().count() }
 }
 
 /// The workers of `-- worker A, B: id = 7`. `None` for any other comment.
