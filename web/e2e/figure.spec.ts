@@ -63,7 +63,7 @@ test("by keyboard, the handle is a slider, and the rules are radio buttons", asy
   const handle = figure.getByRole("slider", { name: WORDS.en.handle });
   await handle.focus();
   for (let key = 0; key < 4; key += 1) await page.keyboard.press("Shift+ArrowLeft");
-  await expect(handle).toHaveAttribute("aria-valuetext", /^pause of 14\s?s: .*overwritten/);
+  await expect(handle).toHaveAttribute("aria-valuetext", /^pause of 14\s?s: .*replaced it with 90/);
   await expect(handle, "it says where it sits").toHaveText(/^15\ss$/);
   await page.keyboard.press("Tab");
   await page.keyboard.press("ArrowRight");

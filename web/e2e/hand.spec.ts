@@ -160,7 +160,7 @@ test("a verdict lights up its events and the way to them", async ({ page }) => {
 test("between the values at which they change, the outcomes are named", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
   await expect(timeline.root.locator("[data-band]")).toHaveCount(3);
-  await expect(timeline.root.locator(".fl-band.fl-on")).toHaveText(/blocked/);
+  await expect(timeline.root.locator(".fl-band.fl-on")).toHaveText(/write rejected/);
   await timeline.field.fill("5");
   await timeline.field.press("Enter");
   await expect(timeline.root.locator(".fl-band.fl-on")).toHaveText(/in order/);
