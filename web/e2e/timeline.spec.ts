@@ -48,7 +48,7 @@ test("without a check B's result is overwritten, and the events are blamed", asy
 test("the values at which the outcome changes are exact, and Escape gives up a drag", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
   await timeline.show("more");
-  await expect(timeline.root.locator(".fl-changes")).toHaveText("Outcome changes at 9s (late write accepted), 10.001s (blocked)");
+  await expect(timeline.root.locator(".fl-changes")).toHaveText("Outcome changes at 9s (late write accepted), 10.001s (write rejected)");
   const { field } = timeline;
   for (const [value, outcome] of [
     ["8.999", "in-order"],
