@@ -70,7 +70,7 @@ test("the reference's function loses a visit under fast-check unless it raises f
 });
 
 test("the readme's links lead to files of the installed package", () => {
-  const links = [...file("README.md").matchAll(/\]\(([^)#]+)/g)].map(([, link]) => link);
+  const links = [...file("README.md").matchAll(/\]\((?!https:)([^)#]+)/g)].map(([, link]) => link);
   assert.ok(links.length > 5);
   for (const link of links) assert.ok(link.startsWith("manual/") && existsSync(join(place, "node_modules/fencelab", link)), link);
 });
