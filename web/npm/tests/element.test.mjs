@@ -305,13 +305,14 @@ test("of many figures, the nearest start first, each in a task of its own, and a
     addEventListener("fencelab-ready", ({ target }) => {
       const drawn = [...document.querySelectorAll("fencelab-timeline")].filter((figure) => figure.shadowRoot.querySelector("svg"));
       started.push({ id: target.id, drawn: drawn.length });
+      // From outside the page, a busy machine would scroll only after all figures have started.
+      if (started.length === 1) document.querySelector("#f29").scrollIntoView();
     });
   </script>`;
   const figures = Array.from({ length: 30 }, (_, index) => element(`id="f${index}"`)).join("");
   const { tab, figure } = await open(context, record + figures);
   await tab.addScriptTag({ url: "node_modules/fencelab/script/element.js" });
   await hasStatus(figure, "ready");
-  await tab.locator("#f29").scrollIntoViewIfNeeded();
   await hasStatus(tab.locator("#f29"), "ready");
   const started = await tab.evaluate("started");
   assert.ok(started[0].drawn < 5 && started.findIndex(({ id }) => id === "f29") < 25, JSON.stringify(started));
