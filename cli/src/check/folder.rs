@@ -20,12 +20,13 @@ const GENERATED: [&str; 2] = ["node_modules", "target"];
 const BESIDE_LESSONS: [&str; 7] =
     ["levels", "teach", "questions", "incidents", "systems", "field", "lab"];
 
-/// A file that tells a site that `build` has written, with its copies of the lessons' files, from a folder of your own.
+/// `build` writes this file into each site. A built site is left out, because it only has copies of the lessons' files.
 const IN_BUILT_SITE: &str = "fencelab-notices.txt";
 
 /// The files with an ending of ours and the folders of lessons, sorted by path. The log gets what can't be listed.
 ///
-/// A file that belongs to lessons is left out, since a proof may be broken on purpose. Symbolic links aren't followed, so no loop and no file from outside is possible.
+/// A file that belongs to lessons is left out, since a proof may be broken on purpose. Symbolic links aren't
+/// followed, so the walk can't loop or leave the folder.
 pub fn candidates(folder: &Path, log: &mut Log) -> Vec<PathBuf> {
     let is_generated = |entry: &DirEntry| GENERATED.iter().any(|name| entry.file_name() == *name);
     // Only `.gitignore` counts: with one machine's own rules, a laptop and CI would check different files.

@@ -15,7 +15,7 @@ pub struct Problem {
     place: String,
     message: Words,
     is_warning: bool,
-    /// None of these has later ones of its own.
+    /// The problems that were found together with this one. The list is flat: their own `later` is empty.
     later: Vec<Problem>,
 }
 
