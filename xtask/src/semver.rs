@@ -8,8 +8,8 @@ use crate::{
 
 const VERSION: &str = "0.52.0";
 
-/// The last commit that changed the API on purpose. The changelog has the upgrade step.
-const BASELINE: &str = "bab34b145a0a6fd9d30045099b336457a6892415";
+/// The last release, or a later commit that changed the API on purpose. Then the changelog has the upgrade step.
+const BASELINE: &str = "887b4642fcbeb983fc9c07d8dc6a3ef67e31810b";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {
