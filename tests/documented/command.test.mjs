@@ -1,7 +1,7 @@
 // The documented command lines keep their exit statuses, and write their files.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
@@ -44,6 +44,7 @@ const STATUSES = {
   "explore sql/timeout.sql": 1,
   "explore sql/timeout-checked.sql": 0,
   "check markdown/figure.md markdown/dragged-figure.md markdown/counter.md markdown/claim-with-fix.md": 0,
+  "check markdown": 0,
   "check lessons": 0,
   "fmt --check timelines/stock.tl": 0,
   "explain no-unit": 0,
@@ -61,6 +62,18 @@ test("the JSON has the fields that the manual names", () => {
   assert.deepEqual([explored.answer, explored.needsLongPause], ["broken", true]);
   assert.match(explored.broken[0].text, /A pause/);
   assertHas(explored, "version worst near harm possible");
+});
+
+test("the JSON of a folder's check has the fields that the manual names", () => {
+  const report = JSON.parse(fencelab("check markdown timelines/no-unit.tl --json", 2));
+  assertHas(report, "version skipped");
+  assert.deepEqual([report.passed, report.status], [false, 2]);
+
+  const page = report.checked.find(({ path }) => path === "markdown/kinds.md");
+  assert.deepEqual([page.kind, page.status], ["page", 0]);
+  const mistake = report.messages.find(({ severity }) => severity === "error");
+  assertHas(mistake, "says item help");
+  assert.deepEqual([mistake.file, mistake.line, mistake.code], ["timelines/no-unit.tl", 2, "no-unit"]);
 });
 
 test("the JSON of a SQL script has the fields that the reference names", () => {
@@ -103,6 +116,22 @@ test("a new lesson and a copy of ours pass their check", () => {
   fencelab("new my-lessons --lang en", 0);
   fencelab("new my-lessons --from 03-token", 0);
   fencelab("check my-lessons", 0);
+});
+
+test("a new lesson is one Markdown file, which takes the manual's changes and builds", () => {
+  fencelab("new one-file --lang en", 0);
+  const file = join(cwd, "one-file/01-first/en.md");
+  const started = readFileSync(file, "utf8");
+  assert.ok(started.includes("lease 10s"));
+  const figure = read("tests/documented/markdown/lesson-figure.md");
+  writeFileSync(file, `${started.replace("lease 10s", "lease 8s")}\n${figure}\nThe lease lasts {{lease fenced L}}.\n`);
+  cpSync(join(cwd, "one-file/01-first"), join(cwd, "one-file/02-second"), { recursive: true });
+
+  fencelab("build one-file", 0);
+  for (const lesson of ["01-first", "02-second"]) {
+    assert.match(readFileSync(join(cwd, "one-file/site/en", lesson, "index.html"), "utf8"), /The lease lasts 10\ss/);
+    assert.ok(existsSync(join(cwd, "one-file/site/en/embed", lesson, "fenced/index.html")));
+  }
 });
 
 test("the manual's lessons build, with a page for each part", () => {

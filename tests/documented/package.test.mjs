@@ -1,6 +1,7 @@
 // The documented programs, code blocks and pages work with the installed npm package.
 import assert from "node:assert/strict";
-import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -13,16 +14,19 @@ const { place } = project();
 for (const folder of ["javascript", "markdown", "pages"]) {
   cpSync(join(root, "tests/documented", folder), place, { recursive: true });
 }
-// The released example was written for fast-check 4, whose default export version 5 lacks.
+// The example of 0.1.4 was written for fast-check 4, whose default export version 5 lacks.
 for (const [name, installed] of Object.entries({ "fast-check": "fast-check-4", "@playwright": "@playwright" })) {
   symlinkSync(join(root, "web/e2e/node_modules", installed), join(place, "node_modules", name));
 }
+mkdirSync(join(place, "0.2.0/node_modules"));
+symlinkSync(join(root, "web/e2e/node_modules/fast-check"), join(place, "0.2.0/node_modules/fast-check"));
 
 const RENDERERS = await renderersIn(place);
 const MarkdownIt = (await imported("markdown-it")).default;
 
 const text = (name) => readFileSync(join(place, name), "utf8");
-const programs = readdirSync(join(root, "tests/documented/javascript"));
+const isProgram = (name) => /\.[cm][jt]s$/.test(name);
+const programs = readdirSync(join(root, "tests/documented/javascript"), { recursive: true }).filter(isProgram);
 
 // A comment behind `console.log`, or on the line below, says what's printed. Other comments are sentences.
 function promisedOutput(source) {
@@ -55,6 +59,10 @@ const BLOCKS = {
   "claim.md": "fencelab-quiz",
   "claim-with-fix.md": "fencelab-quiz",
   "counter.md": "fencelab-quiz",
+  "captions.md": "fencelab-timeline",
+  "machines.md": "fencelab-timeline",
+  "kinds.md": "fencelab-quiz",
+  "claim-with-numbered-fix.md": "fencelab-quiz",
 };
 
 for (const [plugin, render] of Object.entries(RENDERERS)) {
@@ -65,12 +73,17 @@ for (const [plugin, render] of Object.entries(RENDERERS)) {
   });
 }
 
-test("VitePress' config installs the plugin", async () => {
-  const config = (await import(pathToFileURL(join(place, "vitepress.config.mjs")))).default;
-  const md = new MarkdownIt();
-  config.markdown.config(md);
-  assert.match(md.render(text("figure.md")), /<fencelab-timeline .*<svg/s);
-});
+for (const name of ["vitepress.config.mjs", "vitepress-defaults.config.mjs"]) {
+  test(`${name} installs the plugin, and a wrong key fails the build`, async () => {
+    const config = (await import(pathToFileURL(join(place, name)))).default;
+    const md = new MarkdownIt();
+    config.markdown.config(md);
+    assert.match(md.render(text("figure.md")), /<fencelab-timeline .*<svg/s);
+
+    const wrongKey = text("counter.md").replace("[ ] Yes", "[x] Yes").replace("[x] No", "[ ] No");
+    assert.throws(() => md.render(wrongKey, { relativePath: "post.md" }), /post\.md:\d+/);
+  });
+}
 
 test("the quiz's Playwright test passes", () => {
   const config = `export default ${JSON.stringify({ use: { launchOptions: BROWSER } })}`;
@@ -91,7 +104,17 @@ async function open(context, name) {
   return { tab, errors };
 }
 
-for (const name of ["figure-en.html", "figure-zh.html", "figure-with-names.html"]) {
+const FIGURES = [
+  "figure-en.html",
+  "figure-zh.html",
+  "figure-with-names.html",
+  "figure-element.html",
+  "readme-en.html",
+  "readme-zh.html",
+  "package-readme.html",
+];
+
+for (const name of FIGURES) {
   test(`${name} has a figure that can be dragged, and tells the page`, async (context) => {
     const { tab, errors } = await open(context, name);
     const figure = tab.locator("fencelab-timeline");
@@ -120,6 +143,19 @@ test("a figure takes its text from an attribute, as in React and Vue, and its co
   await hasPaper(figure, "rgb(255, 255, 255)");
 });
 
+test("a page can set a figure's step, and hears of its caption", async (context) => {
+  const { tab, errors } = await open(context, "steps.html");
+  const figure = tab.locator("fencelab-timeline");
+  await hasStatus(figure, "ready");
+  assert.equal(await figure.evaluate((element) => element.step), 0);
+
+  const logged = tab.waitForEvent("console", (message) => message.text().startsWith("3 "));
+  await tab.addScriptTag({ url: "steps.js" });
+  assert.equal((await logged).text(), "3 5 B gets the lock, with token 34.");
+  await figure.getByRole("button", { name: "Edit" }).waitFor();
+  assert.deepEqual(errors, []);
+});
+
 test("the script tag has the library", async (context) => {
   const { tab, errors } = await open(context, "script-tag.html");
   assert.equal(await tab.evaluate('fencelab.run("").outcome.kind'), "no-writes");
@@ -134,5 +170,55 @@ test("`start.js` starts the blocks of a generator without a plugin", async (cont
   const { tab, errors } = await open(context, "book.html");
   await showsOutcome(tab.locator("fencelab-timeline").first(), "overwritten");
   await hasStatus(tab.locator("fencelab-quiz"), "ready");
+  assert.deepEqual(errors, []);
+});
+
+/** Opens a chapter that has gone through the preprocessor of `book.toml`, as in mdBook. */
+async function openChapter(context, name) {
+  cpSync(join(place, "node_modules/fencelab/fencelab_blocks.py"), join(place, "fencelab_blocks.py"));
+  const [program, ...parameters] = /^command = "(.+)"$/m.exec(text("book.toml"))[1].split(" ");
+  const input = JSON.stringify([{}, { items: [{ Chapter: { content: text(name), sub_items: [] } }] }]);
+  const book = JSON.parse(execFileSync(program, parameters, { cwd: place, input }));
+
+  const chapter = new MarkdownIt({ html: true }).render(book.items[0].Chapter.content);
+  const scripts = '<script src="node_modules/fencelab/script/quiz.js"></script><script src="start.js"></script>';
+  writeFileSync(join(place, `${name}.html`), `<!doctype html><meta charset="utf-8">${chapter}${scripts}`);
+  return open(context, `${name}.html`);
+}
+
+test("in a book, readers can be the workers", async (context) => {
+  const { tab, errors } = await openChapter(context, "machines.md");
+  const figure = tab.locator("fencelab-timeline");
+  await hasStatus(figure, "ready");
+  await figure.evaluate((element) => {
+    element.addEventListener("change", ({ detail }) => Object.assign(window, { changed: detail }));
+  });
+
+  await figure.locator("[aria-label=A] [name=write]").click();
+  await tab.waitForFunction(() => window.changed?.outcome === "overwritten");
+  assert.match(await figure.evaluate((element) => element.text), /B write "price 95"\n.* A write "price 90"/);
+  assert.deepEqual(errors, []);
+});
+
+test("in a book, each kind of question can be answered, and counts the same", async (context) => {
+  const { tab, errors } = await openChapter(context, "kinds.md");
+  const quiz = tab.locator("fencelab-quiz");
+  const press = (name) => quiz.getByRole("button", { name }).click();
+  await hasStatus(quiz, "ready");
+
+  await quiz.getByRole("radio", { name: "It's accepted" }).check();
+  await press("Run it");
+  await press("Next question");
+  await quiz.getByRole("slider").press("End");
+  await press("Next question");
+  for (const name of ["A pause", "A slow network"]) await quiz.getByRole("checkbox", { name }).check();
+  await press("Check");
+  await press("Next question");
+  await quiz.getByRole("radio", { name: "A UUID" }).check();
+  await press("Check");
+
+  await tab.waitForFunction(() => document.querySelector("fencelab-quiz").score.complete);
+  const score = await quiz.evaluate((element) => element.score);
+  assert.deepEqual(score, { score: 0.75, questions: 4, answered: 4, complete: true });
   assert.deepEqual(errors, []);
 });

@@ -31,6 +31,8 @@ mod library_retried_payment;
 mod library_token_order;
 #[path = "../documented/rust/readme.rs"]
 mod readme;
+#[path = "../documented/rust/readme_default_tokens.rs"]
+mod readme_default_tokens;
 
 use std::error::Error;
 
@@ -41,6 +43,7 @@ fn the_readme_and_the_front_page() -> Result<(), Box<dyn Error>> {
     front_raise::main()?;
     front_timeline::main()?;
     readme::main()?;
+    readme_default_tokens::main()?;
     Ok(())
 }
 
