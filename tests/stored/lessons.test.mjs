@@ -86,3 +86,18 @@ test("an author's fixes and quiz blocks keep every promise", () => {
   for (const [, promise] of promises) assert.ok(quiz.includes(promise), promise);
   assert.ok(quizData("841fec2e", "01-blocks/quiz-quiz-1.json").includes("The second buyer has to be told."));
 });
+
+test("an author's Markdown lessons keep their titles, facts, captions and promises, in both languages", () => {
+  const site = siteOf("887b4642-blocks");
+  const expected = {
+    "en/02-named": ["Every kind of question", "B gets token 42", "A wakes up. S rejects token 41."],
+    "zh/02-named": ["各种题型", "B的令牌是42", "A醒来，S拒绝令牌41。"],
+    "en/03-unnamed": ["Blocks without ids", "<fencelab-machines"],
+  };
+  for (const [lesson, phrases] of Object.entries(expected)) {
+    const page = readFileSync(join(site, lesson, "index.html"), "utf8");
+    for (const phrase of phrases) assert.ok(page.includes(phrase), `${lesson}: ${phrase}`);
+    assert.ok(!page.includes("Ask the class"), "a private note is published");
+  }
+  assert.ok(quizData("887b4642-blocks", "02-named/quiz-quiz-1.json").includes("A still wakes up and writes"));
+});

@@ -39,7 +39,9 @@ function describeKind({ choose, claim, change, order }, run) {
 
   const comesTrue = ({ timeline, key }) => run([...story(timeline ?? choose.timeline), key.expects].join("\n")).passed;
   // A claim has no timeline to run, and an author's question may have none. Then the right option is marked.
-  const isRight = (option) => (claim ? option.is_right : (option.key.marked ?? comesTrue(option)));
+  // So is that of a block's prediction, whose run the build has compared with the mark.
+  const markOf = ({ key }) => key.marked ?? key.confirmed?.is_right;
+  const isRight = (option) => (claim ? option.is_right : (markOf(option) ?? comesTrue(option)));
   const ids = (options) => sortedIds(options.map((option) => option.choice));
   const { options } = choose ?? claim;
   return { story: story(choose?.timeline ?? ""), options: ids(options), key: ids(options.filter(isRight)) };

@@ -8,6 +8,7 @@ import { hasStatus, openTab } from "../../web/npm/tests/figure.mjs";
 import { launchBrowser, project } from "../../web/npm/tests/project.mjs";
 import { renderersIn } from "../../web/npm/tests/renderers.mjs";
 import { json, samplesIn, text } from "./samples.mjs";
+import { describeExercises, describeQuestions } from "./shown-answers.mjs";
 
 const { place } = project();
 const { remark } = await renderersIn(place);
@@ -21,17 +22,7 @@ before(async () => {
 });
 after(() => browser?.close());
 
-// Runs in the page. Each question's id, the ids of its options as they're shown, and the chosen one with its result.
-function describe(questions) {
-  return questions.map((question) => ({
-    id: question.dataset.item,
-    options: [...question.querySelectorAll(".fl-choices input")].map((input) => input.value).join(" "),
-    chosen: question.querySelector(".fl-choices input:checked")?.value ?? null,
-    result: question.dataset.chosen ?? null,
-  }));
-}
-
-for (const { title, block, state, score, questions } of samples) {
+for (const { title, block, state, score, questions, exercises = [] } of samples) {
   test(`${block}, ${title}`, async (context) => {
     const html = remark(text(block), { strict: true, lang: "en" });
     const page = join(place, "page.html");
@@ -47,7 +38,8 @@ for (const { title, block, state, score, questions } of samples) {
     await quiz.evaluate((element, stored) => void Object.assign(element, { state: stored }), state);
     await hasStatus(quiz, "ready");
     assert.deepEqual(await quiz.evaluate((element) => element.score), score);
-    assert.deepEqual(await quiz.locator("[data-item]").evaluateAll(describe), questions);
+    assert.deepEqual(await quiz.locator("[data-item]").evaluateAll(describeQuestions), questions);
+    assert.deepEqual(await quiz.locator("[data-item]").evaluateAll(describeExercises), exercises);
     assert.deepEqual(errors, []);
   });
 }

@@ -75,6 +75,7 @@ const STATUSES = {
   "check timeline-files/334499e7/drag-nothing.tl": 0,
   "run timeline-files/334499e7/story.tl": 0,
   "run timeline-files/6db2e749/story.tl": 0,
+  "check timeline-files/887b4642/captions.tl": 0,
 
   "check lessons/b0b87db/checked.tl": 0,
   "explore lessons/b0b87db/checked.tl": 0,
@@ -99,4 +100,15 @@ test("a story keeps its title, its slider and its note when it's formatted or dr
   const story = "timeline-files/334499e7/story.tl";
   assert.match(fencelab(copy, "fmt -", 0, text(story)), /title "A lock.*15s drag +note "stop-the-world GC"/s);
   assert.match(fencelab(copy, `draw ${story} --slider`, 0), /<svg.*stop-the-world/s);
+});
+
+test("a story keeps its captions when it's formatted, and is drawn with them in the order of their events", () => {
+  const story = "timeline-files/887b4642/captions.tl";
+  const captionsOf = (timeline) => [...timeline.matchAll(/caption "(.+?)"/g)].map(([, caption]) => caption);
+  const [lock, pause, write, takeover, newPrice] = captionsOf(text(story));
+  assert.deepEqual(captionsOf(fencelab(copy, "fmt -", 0, text(story))), [lock, pause, write, takeover, newPrice]);
+
+  // A's write comes last, because A is paused.
+  const words = fencelab(copy, `draw ${story} --lang en`, 0).replaceAll(/<.*?>/gs, " ");
+  assert.match(words, new RegExp([lock, pause, takeover, newPrice, write].join(".*"), "s"));
 });

@@ -1,4 +1,5 @@
-//! The timelines and programs of each release keep the verdicts that version 0.1.4 gave them.
+//! The timelines and programs of each release keep their verdicts: those of version 0.1.4, or of their own
+//! release if that is later.
 
 use fencelab::{Headline, check, explore::Options, program::Document};
 use std::{collections::BTreeMap, fs, path::Path};

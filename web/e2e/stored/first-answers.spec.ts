@@ -1,10 +1,12 @@
-// Attempts that release 841fec2e has stored keep their questions, their first answers and their scores.
+// Attempts that releases 841fec2e and 887b4642 have stored keep their questions, their first answers and their scores.
 import { expect, type FrameLocator, mergeTests, type Page } from "@playwright/test";
 import inFrames from "../../../tests/stored/frames/841fec2e.json" with { type: "json" };
 import progress from "../../../tests/stored/progress/841fec2e.json" with { type: "json" };
 import inLms from "../../../tests/stored/scorm/841fec2e.json" with { type: "json" };
+import inLmsOf887b4642 from "../../../tests/stored/scorm/887b4642.json" with { type: "json" };
 import onSite from "../../../tests/stored/local-storage/841fec2e.json" with { type: "json" };
 import withHost from "../../../tests/stored/splice/841fec2e.json" with { type: "json" };
+import withHostOf887b4642 from "../../../tests/stored/splice/887b4642.json" with { type: "json" };
 import { test as withCourse } from "../course";
 import { test as withLms } from "../lms";
 import { download } from "../scorm-package";
@@ -12,6 +14,13 @@ import { choose, expectReport, type GivenAnswer, goOnWithTest, stateOnly, storeF
 import { expectAnswers, expectBeliefs, samplePath, replaceStored, spliceHost, stored } from "./samples";
 
 const test = mergeTests(withCourse, withLms);
+
+function withRelease<Sample>(releases: Record<string, Sample[]>): (Sample & { release: string })[] {
+  return Object.entries(releases).flatMap(([release, samples]) => samples.map((sample) => ({ ...sample, release })));
+}
+
+const IN_LMS = withRelease({ "841fec2e": inLms, "887b4642": inLmsOf887b4642 });
+const WITH_HOST = withRelease({ "841fec2e": withHost, "887b4642": withHostOf887b4642 });
 
 async function goOn(root: Page | FrameLocator, lesson: string, next: GivenAnswer): Promise<void> {
   if (lesson.startsWith("self-test")) await goOnWithTest(root, [next]);
@@ -31,8 +40,8 @@ for (const { title, lesson, attributes, stored, score, next, scoreAfterNext } of
   });
 }
 
-for (const { lesson, file, record, next, recordAfterNext } of inLms) {
-  test(`in an LMS, ${file} keeps its score and its first answers`, async ({ page, lms }) => {
+for (const { release, lesson, file, record, next, recordAfterNext } of IN_LMS) {
+  test(`${release}: in an LMS, ${file} keeps its score and its first answers`, async ({ page, lms }) => {
     lms.files = await download(page, `/en/scorm/${file}`);
     lms.records["ada"] = stateOnly(Object.fromEntries(record));
     const frame = await lms.launch(page, "ada");
@@ -43,8 +52,8 @@ for (const { lesson, file, record, next, recordAfterNext } of inLms) {
   });
 }
 
-for (const { lesson, path, state, next, scoreAfterNext } of withHost) {
-  test(`with a SPLICE host, ${path} keeps its score`, async ({ page, course, baseURL }) => {
+for (const { release, lesson, path, state, next, scoreAfterNext } of WITH_HOST) {
+  test(`${release}: with a SPLICE host, ${path} keeps its score`, async ({ page, course, baseURL }) => {
     const listener =
       '<script>addEventListener("message", ({ data }) => { window.score = data.score ?? window.score })</script>';
     const frame = await course.open(listener + spliceHost(`${baseURL}/en/${path}`, state));

@@ -5,10 +5,12 @@ import { expect } from "@playwright/test";
 import levelLinks from "../../../tests/stored/links/aae5069.json" with { type: "json" };
 import sqlLinks from "../../../tests/stored/links/c7b2835c.json" with { type: "json" };
 import draftLinks from "../../../tests/stored/links/334499e7.json" with { type: "json" };
+import assumedLinks from "../../../tests/stored/links/887b4642.json" with { type: "json" };
 import { check } from "../challenge";
+import { shownAssumptions } from "./assumptions";
 import { samplePath, wakeChallenge, wakeLevel } from "./samples";
 import { test } from "../course";
-import { Timeline } from "../lesson";
+import { Timeline, unfoldControls } from "../lesson";
 import { press } from "../level";
 
 test.describe("aae5069", () => {
@@ -54,5 +56,32 @@ test.describe("334499e7", () => {
       await expect(frame.locator(".fl-fig")).toContainText(words);
     }
     await expect(frame.getByRole("slider")).toHaveAttribute("aria-valuenow", "15000");
+  });
+});
+
+test.describe("887b4642", () => {
+  for (const { title, link, text, assumptions, answer } of assumedLinks.lab) {
+    test(`a link with ${title} gives its sender's verdict`, async ({ page }) => {
+      await page.goto(link);
+      const lab = new Timeline(page, "en");
+      await expect(lab.editor).toBeAttached();
+      await expect(lab.text).toHaveValue(text);
+      await lab.button("Try every order").click();
+      await expect(page.locator(".fl-tried")).toHaveAttribute("data-answer", answer);
+      expect(await shownAssumptions(page)).toEqual(assumptions);
+    });
+  }
+
+  test("a frame's link has its captions and its assumptions", async ({ page }) => {
+    const { link, captions, assumptions, answer } = assumedLinks.frame;
+    await page.goto(link);
+    const figure = new Timeline(page, "en", "shared-link");
+    await expect(figure.root).toHaveAttribute("data-awake");
+    for (const caption of captions) await expect(figure.root).toContainText(caption);
+
+    await unfoldControls(figure.root);
+    await figure.button("Try to break it").click();
+    await expect(page.locator(".fl-tried")).toHaveAttribute("data-answer", answer);
+    expect(await shownAssumptions(page)).toEqual(assumptions);
   });
 });
