@@ -8,6 +8,7 @@ mod explain;
 mod explore;
 mod fmt;
 mod grade;
+mod interrupt;
 mod json;
 mod message;
 mod new;

@@ -1,22 +1,16 @@
 //! A temporary folder whose site is served, and that is deleted when the command is stopped.
 
-use crate::{Answer, files};
+use crate::{Answer, files, interrupt::clean_up_at_signal};
 use fencelab::wording::Lang;
 use std::{
     fs,
-    path::{Path, PathBuf},
-    sync::{Arc, Mutex, OnceLock},
+    path::PathBuf,
+    sync::{Arc, OnceLock},
 };
 use tempfile::TempDir;
 
 /// A port that hardly anything else uses, and that needs no rights.
 const OTHER_PORT: u16 = 8474;
-
-/// The exit status that shells give a program that Ctrl+C has stopped.
-const INTERRUPTED: i32 = 130;
-
-/// Locked from a signal until the process ends.
-static STOPPING: Mutex<()> = Mutex::new(());
 
 pub struct Served {
     pub folder: TempDir,
@@ -53,9 +47,7 @@ impl Served {
             };
             Answer::failure(format!("fencelab: 127.0.0.1:{port}: {why}\n{advice}\n"))
         })?;
-        let path = folder.path().to_owned();
-        // This is refused where a signal is ignored, as under `nohup`. Then the folder stays.
-        let _ = ctrlc::try_set_handler(move || stop(&path));
+        clean_up_at_signal(Some(folder.path().to_owned()));
         Ok(Self { folder, out, address, is_built })
     }
 
@@ -63,24 +55,6 @@ impl Served {
     pub fn open(&self) {
         self.is_built.get_or_init(|| ());
     }
-}
-
-impl Drop for Served {
-    /// A build fails when its folder is deleted. After a signal, nobody should hear of that.
-    fn drop(&mut self) {
-        drop(STOPPING.lock());
-    }
-}
-
-fn stop(folder: &Path) {
-    let _stopping = STOPPING.lock();
-    // A build may still be adding files.
-    for _ in 0..20 {
-        if fs::remove_dir_all(folder).is_ok() && !folder.exists() {
-            break;
-        }
-    }
-    std::process::exit(INTERRUPTED);
 }
 
 #[cfg(test)]

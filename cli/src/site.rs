@@ -1,6 +1,9 @@
 //! `learn`, `serve` and `build`: lessons as a site.
 
-use crate::{Answer, UNMET, UNREADABLE, files, message::list, output::Output, served::Served};
+use crate::{
+    Answer, UNMET, UNREADABLE, files, interrupt::clean_up_at_signal, message::list, output::Output,
+    served::Served,
+};
 use fencelab::{say, wording::Lang};
 use fencelab_lesson::bilingual;
 use fencelab_server::{WATCH_PAUSE, changes};
@@ -18,11 +21,12 @@ pub fn build(lessons: &Path, output: Option<&Path>, base: &str, lang: Lang) -> A
         Err(problem) => return Answer::of_problem(problem, lang),
     };
     let problems = fencelab_site::problems(lessons, plan.author);
-    let has_errors = !problems.iter().all(Problem::is_warning);
+    let has_errors = problems.iter().any(Problem::stops_build);
     let mut err = list(problems, lang);
     if has_errors {
         return Answer { out: Output::default(), err, status: UNMET };
     }
+    clean_up_at_signal(None);
     if let Err(problem) = fencelab_site::build(lessons, &out, &plan) {
         err += list([problem], lang);
         return Answer { out: Output::default(), err, status: UNREADABLE };

@@ -124,3 +124,16 @@ test("`new` makes a lesson that `serve` shows as it changes, and that `build` wr
   expect(assets.length).toBeGreaterThan(1);
   expect(assets.filter((name) => !existsSync(join(folder, "public", name)))).toEqual([]);
 });
+
+test("Ctrl+C during `build` leaves nothing beside the lessons", async () => {
+  execFileSync(command, ["new", "lessons", "--from", "02-timeline"], place());
+  const build = spawn(command, ["build", "lessons", "--output", "site"], { ...place(), stdio: "ignore" });
+  server = build;
+  const exit = once(build, "exit");
+  const isBuilding = (): boolean => existsSync(join(folder, ".fencelab-site/site"));
+  await expect.poll(isBuilding, { intervals: [5], timeout: 60_000 }).toBe(true);
+
+  build.kill("SIGINT");
+  await exit;
+  expect(readdirSync(folder).filter((name) => name.startsWith("."))).toEqual([]);
+});

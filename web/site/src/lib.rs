@@ -22,6 +22,7 @@ pub use output::{
     bundle::Bundle,
     catalog::Plan,
     preview::Preview,
+    staging::stop_builds,
     write::{build, unpack_course},
 };
 pub use problem::{Location, Problem};

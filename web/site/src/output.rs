@@ -6,5 +6,6 @@ pub mod file;
 pub mod folder;
 pub mod preview;
 pub mod scorm;
+pub mod staging;
 pub mod worker;
 pub mod write;

@@ -1,5 +1,6 @@
 //! Writes one file.
 
+use crate::output::staging::keep_running;
 use std::path::Path;
 
 pub fn put(file: &Path, text: &str) -> Result<(), String> {
@@ -7,6 +8,7 @@ pub fn put(file: &Path, text: &str) -> Result<(), String> {
 }
 
 pub fn write(file: &Path, bytes: &[u8]) -> Result<(), String> {
+    let _running = keep_running();
     if let Some(folder) = file.parent() {
         std::fs::create_dir_all(folder).map_err(|error| at(folder, error))?;
     }

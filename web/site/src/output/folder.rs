@@ -5,9 +5,13 @@ mod manifest;
 #[cfg(test)]
 mod tests;
 
-use crate::{content::files::unreadable, problem::Problem};
+use crate::{
+    content::files::unreadable,
+    output::staging::{Staging, keep_running},
+    problem::Problem,
+};
 use fencelab_lesson::bilingual;
-use manifest::{Manifest, hash_of};
+use manifest::{ANY_HASH, Manifest, hash_of};
 use std::{
     fs,
     path::{Path, PathBuf},
@@ -27,7 +31,7 @@ pub fn check_apart(lessons: &Path, out: &Path) -> Result<(), Problem> {
 }
 
 /// Has `write` fill an empty folder, and moves its files to `out`. If it fails, or if somebody's own file is in the way,
-/// `out` stays as it is.
+/// `out` stays as it is. Waits first for any other build of `out`.
 pub fn replace(
     out: &Path,
     write: impl FnOnce(&Path) -> Result<(), Problem>,
@@ -37,13 +41,10 @@ pub fn replace(
     if out.is_file() {
         return Err(in_the_way(out));
     }
-    // Beside the site, so that an interrupted build leaves nothing in what gets published.
-    let parent = out.parent().unwrap_or(out);
-    let new = fs::create_dir_all(parent)
-        .and_then(|()| tempfile::Builder::new().prefix(".fencelab-").tempdir_in(parent))
-        .map_err(|error| unreadable(parent, &error))?;
-    write(new.path())?;
-    install(new.path(), out)
+    let folder = Staging::path(out);
+    let staging = Staging::lock(&folder).map_err(|error| unreadable(&folder, &error))?;
+    write(&staging.new_site())?;
+    install(&staging.new_site(), out)
 }
 
 fn install(from: &Path, out: &Path) -> Result<(), Problem> {
@@ -60,13 +61,16 @@ fn install(from: &Path, out: &Path) -> Result<(), Problem> {
             return Err(in_the_way(&file));
         }
     }
+
+    let _running = keep_running();
     for (name, hash) in old.files.iter().filter(|(name, _)| !new.files.contains_key(*name)) {
-        if obstacle(out, name).is_none() && hash_of(&out.join(name)).as_ref() == Some(hash) {
+        let is_ours = |found: String| found == *hash || hash == ANY_HASH;
+        if obstacle(out, name).is_none() && hash_of(&out.join(name)).is_some_and(is_ours) {
             delete(out, name)?;
         }
     }
-    // Before the files, so that the next build knows them even if this one is interrupted.
-    new.write(out)?;
+    // If this build is killed, the next one has to know its files, whether they're still old or already new.
+    new.with_any_hashes().write(out, from)?;
     // The top comes last: `sw.js` and `version.txt` tell browsers that the rest is there.
     let (top, below): (Vec<_>, Vec<_>) = new.files.keys().partition(|name| !name.contains('/'));
     for name in below.into_iter().chain(top) {
@@ -75,7 +79,7 @@ fn install(from: &Path, out: &Path) -> Result<(), Problem> {
             .and_then(|()| fs::rename(from.join(name), &file))
             .map_err(|error| unreadable(&file, &error))?;
     }
-    Ok(())
+    new.write(out, from)
 }
 
 /// What no build has made on the way to this file: a link, a file in place of a folder, or the reverse.

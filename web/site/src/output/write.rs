@@ -22,9 +22,10 @@ use std::{
 /// When the lessons can't be read or shown, a file can't be written, or `out` contains the lessons or a file
 /// that's in the way.
 pub fn build(lessons: &Path, out: &Path, plan: &Plan) -> Result<(), Problem> {
-    let book = borrow::read_complete(lessons, plan.author)?;
     folder::check_apart(lessons, out)?;
     folder::replace(out, |new| {
+        // The lessons are read after the wait for other builds, so the last build to finish has their latest version.
+        let book = borrow::read_complete(lessons, plan.author)?;
         let catalog = Catalog::new(&book, plan);
         write_languages(&catalog, new)?;
         write_files(catalog.shared(), new)?;

@@ -15,6 +15,9 @@ use std::{
 
 const FILE: &str = ".fencelab-files.json";
 
+/// Stands for the hash of a file that a build is about to replace.
+pub const ANY_HASH: &str = "*";
+
 /// The files of a site.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Manifest {
@@ -40,13 +43,18 @@ impl Manifest {
         found
     }
 
-    /// Saves the list in `site`.
-    pub fn write(&self, site: &Path) -> Result<(), Problem> {
+    /// The same files, each with [`ANY_HASH`].
+    pub fn with_any_hashes(&self) -> Self {
+        Self { files: self.files.keys().map(|name| (name.clone(), ANY_HASH.to_owned())).collect() }
+    }
+
+    /// Saves the list in `site`. It's written in `staging` and then moved, so that it's never half there.
+    pub fn write(&self, site: &Path, staging: &Path) -> Result<(), Problem> {
         let file = site.join(FILE);
-        // If it's a link, writing would change another file.
-        let _ = fs::remove_file(&file);
+        let new = staging.join(FILE);
         fs::create_dir_all(site)
-            .and_then(|()| fs::write(&file, serde_json::to_vec_pretty(self)?))
+            .and_then(|()| fs::write(&new, serde_json::to_vec_pretty(self)?))
+            .and_then(|()| fs::rename(&new, &file))
             .map_err(|error| files::unreadable(&file, &error))
     }
 }

@@ -6,6 +6,10 @@ use crate::{
     output::file::put,
 };
 use serde_json::json;
+use std::{
+    sync::atomic::{AtomicUsize, Ordering},
+    thread,
+};
 
 struct Site {
     around: tempfile::TempDir,
@@ -74,6 +78,48 @@ fn a_failed_build_leaves_the_old_site() {
 }
 
 #[test]
+fn builds_of_one_site_take_turns() {
+    let site = Site::new();
+    let writing = AtomicUsize::new(0);
+    let build = |lesson: usize| {
+        replace(&site.out, |new| {
+            assert_eq!(writing.fetch_add(1, Ordering::SeqCst), 0, "another build is writing");
+            for name in ["index.html".to_owned(), format!("en/{lesson}/index.html")] {
+                put(&new.join(name), &lesson.to_string())?;
+            }
+            writing.fetch_sub(1, Ordering::SeqCst);
+            Ok(())
+        })
+    };
+    thread::scope(|scope| {
+        for lesson in 0..8 {
+            scope.spawn(move || (0..10).try_for_each(|_| build(lesson)).expect("built"));
+        }
+    });
+
+    let last = fs::read_to_string(site.out.join("index.html")).expect("it's there");
+    assert_eq!(
+        site.files(),
+        [format!("en/{last}/index.html={last}"), format!("index.html={last}")]
+    );
+    assert!(!Staging::path(&site.out).exists());
+}
+
+#[test]
+fn a_build_cleans_up_after_one_that_was_killed_while_it_moved_its_files() {
+    let site = Site::new();
+    site.build(&["en/a/index.html", "en/b/index.html"], "1").expect("built");
+    let unfinished = Staging::path(&site.out).join("site");
+    put(&unfinished.join("en/b/index.html"), "2").expect("written");
+    site.put("en/a/index.html", "2");
+    let manifest = Manifest::read(&site.out, &Manifest::default());
+    manifest.with_any_hashes().write(&site.out, &unfinished).expect("written");
+
+    site.build(&["index.html"], "3").expect("built");
+    assert_eq!(site.files(), ["index.html=3"]);
+}
+
+#[test]
 fn a_site_without_a_manifest_is_known_by_its_service_worker() {
     let site = Site::new();
     let one = hash(b"1");
@@ -105,6 +151,12 @@ fn nothing_outside_the_site_is_touched() {
     site.build(&["link/file"], "1").expect_err("the link is in the way");
     site.build(&["index.html"], "1").expect("built");
     assert_eq!(fs::read_to_string(&outside).expect("it's there"), "mine");
+
+    let outside = site.around.path().join("other/site/file");
+    put(&outside, "mine").expect("written");
+    std::os::unix::fs::symlink("other", Staging::path(&site.out)).expect("linked");
+    site.build(&["index.html"], "2").expect_err("the link is in the way");
+    assert!(outside.exists());
 }
 
 #[test]
