@@ -98,11 +98,24 @@ impl Message {
     }
 }
 
-/// One line for each problem in lessons.
+/// One line for each problem in lessons. What only lacks a proof is a warning here, and an error for `check`.
 pub fn list(problems: impl IntoIterator<Item = Problem>, lang: Lang) -> Output {
     let mut out = Output::default();
+    let mut has_unproved = false;
     for problem in problems.into_iter().flat_map(Problem::into_all) {
-        out += Message::of_problem(&problem, lang).text(lang);
+        let mut message = Message::of_problem(&problem, lang);
+        if !problem.is_warning() && !problem.stops_build() {
+            has_unproved = true;
+            message.severity = Severity::Warning;
+            message.says.insert_str(0, pick!(lang, zh: "未经证明：", en: "not proved: "));
+        }
+        out += message.text(lang);
+    }
+    if has_unproved {
+        out += pick!(lang,
+            zh: "未经证明的题照常出现，但改法不配图，被推翻的改法不显示。改好之前，fencelab check不会通过。\n",
+            en: "A question that isn't proved is still asked. Its fix gets no picture, or is left out if a run breaks it. \
+                 `fencelab check` fails until you've mended the proof.\n");
     }
     out
 }

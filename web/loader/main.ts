@@ -36,6 +36,13 @@ if (isGuest) {
   shuffleStatic();
 }
 
+// Nothing may read an answer before it has the id that this version of the lesson uses. A frame sees to that itself.
+const answersRenamed = new Promise<void>((resolve) => {
+  if (isGuest || !document.querySelector("[data-fingerprints]")) return resolve();
+  lazily(main, () => import("./page/changed-lessons"), (part) => resolve(part.followChangedLessons(part.pageFingerprints())));
+});
+waitFor(answersRenamed);
+
 async function connectToHost(): Promise<boolean> {
   try {
     const { start } = await import("./frame/frame");
@@ -214,7 +221,7 @@ const lazyParts: [string, (at: HTMLElement) => void][] = [
 ];
 for (const [where, use] of lazyParts) {
   const at = document.querySelector<HTMLElement>(where);
-  if (at) void painted.then(() => use(at));
+  if (at) void Promise.all([painted, answersRenamed]).then(() => use(at));
 }
 
 // A frame does this itself, before it replaces the storage. The script arrives long before a quiz's module.

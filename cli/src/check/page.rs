@@ -88,7 +88,7 @@ impl Page<'_> {
         for Mistake { line, message, kind } in mistakes {
             let text = message.in_lang(self.lang);
             // The further lines of a typo are advice, and those of a failed proof are its order.
-            let advice = text.split_once('\n').filter(|_| *kind == MistakeKind::Unreadable);
+            let advice = text.split_once('\n').filter(|_| status(*kind) == UNREADABLE);
             let says = advice.map_or(text, |(says, _)| says);
             let help = advice.map(|(_, help)| help.to_owned());
 
@@ -107,6 +107,7 @@ impl Page<'_> {
 
     fn quiz(&mut self, code: &CodeBlock) {
         match fencelab_quiz::read(&code.text, self.lang) {
+            Ok(quiz) if !quiz.unproved().is_empty() => self.refuse(code.line, &quiz.unproved()),
             Ok(quiz) => {
                 self.warn(code.line, &quiz.warnings);
                 self.say(code.line, 0, &summary(&quiz, self.lang));
@@ -134,8 +135,8 @@ impl Page<'_> {
 
 fn status(kind: MistakeKind) -> u8 {
     match kind {
-        MistakeKind::Unreadable => UNREADABLE,
-        MistakeKind::Unproved => UNMET,
+        MistakeKind::Unreadable | MistakeKind::Untried => UNREADABLE,
+        MistakeKind::Refuted | MistakeKind::Unproved => UNMET,
     }
 }
 

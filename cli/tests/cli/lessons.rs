@@ -306,7 +306,7 @@ fn the_first_lesson_takes_a_copy_beside_it_and_grades_its_exercise() {
     let (_, solution) = prose.split_once("```timeline solution\n").expect("an exercise");
     let answer = folder.join("ana.tl");
     fs::write(&answer, solution.split("```").next().unwrap_or_default()).expect("written");
-    for exercise in [lesson.join("01-first-q2"), lesson] {
+    for exercise in [lesson.join("break"), lesson] {
         let (code, out, err) = fencelab(&["grade", path(&exercise), path(&answer)], "");
         assert_eq!(code, Some(0), "{out}{err}");
     }

@@ -9,7 +9,7 @@ pub struct Mistake {
     pub line: usize,
     /// What's wrong, and what to do.
     pub message: Words,
-    /// What `fencelab check` makes of it.
+    /// What a check and a build make of it.
     pub kind: MistakeKind,
 }
 
@@ -18,8 +18,24 @@ pub struct Mistake {
 pub enum MistakeKind {
     /// It doesn't follow the format, or is too large.
     Unreadable,
-    /// A key, a promise or an expectation isn't proved.
+    /// A run contradicts an answer key, or what a figure expects.
+    Refuted,
+    /// A proof can't be tried as its author means it: it has a warning or too many orders, or is SQL that we refuse.
+    Untried,
+    /// A proof was tried, and doesn't show what it has to.
     Unproved,
+}
+
+impl MistakeKind {
+    /// Whether readers can't be shown the block. The rules for proofs get stricter from release to release, so a question
+    /// that only lacks a proof is still asked.
+    #[must_use]
+    pub fn stops_build(self) -> bool {
+        match self {
+            Self::Unreadable | Self::Refuted => true,
+            Self::Untried | Self::Unproved => false,
+        }
+    }
 }
 
 impl Mistake {

@@ -4,8 +4,8 @@ use crate::{
     draft::{Draft, DraftClaim, DraftFix, DraftKind, DraftOption, DraftProof, Texts, plain},
     mistake::Mistake,
     proof::{
-        ClaimProofs, FixProofs, Flaw, Part, Proof, ProvedClaim, Prover, Refusal, Spot,
-        run::{ExerciseFlaw, check_option, sentence_of_prediction},
+        ClaimProofs, FixProofs, Flaw, Part, Proof, Prover, Refusal, Spot,
+        run::{ExerciseFlaw, check_option, sentence_of_exercise, sentence_of_prediction},
     },
 };
 use fencelab::wording::Lang;
@@ -23,6 +23,8 @@ pub struct PlacedQuestion {
     pub question: Question<String>,
     /// Whether its author has chosen its id.
     pub has_own_id: bool,
+    /// The ids that its author has chosen for options.
+    pub own_option_ids: Vec<String>,
     /// Its first line, from 1.
     pub line: usize,
     /// The line of each option, in their order.
@@ -31,6 +33,8 @@ pub struct PlacedQuestion {
     pub language: String,
     /// What was proved about its key, and then about a claim's fix, each with the line of its proof.
     pub proved: Vec<(usize, Words)>,
+    /// Why its key or its fix isn't proved. None of these stops a build.
+    pub unproved: Vec<Mistake>,
 }
 
 /// `number` counts the block's questions from 1.
@@ -44,25 +48,34 @@ pub fn question(
     let has_own_id = id.is_some();
     let id = id.unwrap_or_else(|| format!("q{number}"));
     let option_lines = options.iter().map(|option| option.line).collect();
+    let named_options = options.iter().filter(|option| option.has_own_id);
+    let own_option_ids = named_options.map(|option| option.id.clone()).collect();
 
     let mut language = String::new();
     let mut texts = Texts::default();
-    let mut sentences = Vec::new();
+    let mut proved = Vec::new();
+    let mut unproved = Vec::new();
     let kind = match kind {
         DraftKind::Plain => Kind::Choose(plain_choice(options, &mut texts)),
         DraftKind::Prediction(story) => {
-            let mut choose = prediction(&story, options, prover, &mut texts)?;
+            let mut choose = prediction(&story, options, prover, &mut texts, &mut unproved)?;
             choose.list_facts_in(lang);
-            sentences.push((story.line, sentence_of_prediction()));
+            if unproved.is_empty() {
+                proved.push((story.line, sentence_of_prediction()));
+            }
             Kind::Choose(choose)
         }
         DraftKind::Exercise { start, solution } => {
-            let proved = prover.prove_exercise(&start.text, &solution.text);
-            let (change, sentence) = proved.map_err(|refusal| match refusal {
+            let placed = |flaw| match flaw {
                 ExerciseFlaw::Start(flaw) => placed_in(&start, flaw),
                 ExerciseFlaw::Solution(flaw) => placed_in(&solution, flaw),
-            })?;
-            sentences.push((solution.line, sentence));
+            };
+            let (change, flaws) =
+                prover.prove_exercise(&start.text, &solution.text).map_err(placed)?;
+            unproved.extend(flaws.into_iter().flat_map(placed));
+            if unproved.is_empty() {
+                proved.push((solution.line, sentence_of_exercise(&change)));
+            }
             Kind::Change(change.in_lang(lang))
         }
         DraftKind::Claim(draft) => {
@@ -71,22 +84,39 @@ pub fn question(
                 options.iter().find(|option| option.is_right).map_or(line, |option| option.line);
             let options = claim_options(options, &mut texts)?;
             let is_true = options.iter().any(|option| option.is_right && option.agrees);
-            let proved = prover
-                .prove(&proofs(&draft, is_true))
-                .map_err(|refusal| placed(refusal, &draft, key_line))?;
+            let checked = prover.prove(&proofs(&draft, is_true));
+            for refusal in &checked.refusals {
+                unproved.extend(placed(refusal.clone(), &draft, key_line));
+            }
             let lines =
                 [draft.proof.line].into_iter().chain(draft.fix.as_ref().map(|fix| fix.proof.line));
-            sentences.extend(lines.zip(proved.sentences.clone()));
-            Kind::Claim(claim_of(*draft, options, proved, &mut texts))
+            proved.extend(lines.zip(checked.sentences.clone()));
+
+            let mut claim = claim_of(*draft, options, &mut texts);
+            checked.illustrate(&mut claim, str::to_owned);
+            Kind::Claim(claim)
         }
     };
+    if unproved.iter().any(|mistake| mistake.kind.stops_build()) {
+        return Err(unproved);
+    }
+
     let question = Question {
         stem: texts.add(stem),
         explain: texts.add(explanation),
         formatted: texts.0,
         ..Question::new(&id, kind)
     };
-    Ok(PlacedQuestion { question, has_own_id, line, option_lines, language, proved: sentences })
+    Ok(PlacedQuestion {
+        question,
+        has_own_id,
+        own_option_ids,
+        line,
+        option_lines,
+        language,
+        proved,
+        unproved,
+    })
 }
 
 fn choice(
@@ -105,21 +135,27 @@ fn plain_choice(options: Vec<DraftOption>, texts: &mut Texts) -> Choose<String> 
     Choose { kind: ChooseKind::Marked, options: options.collect(), ..Choose::default() }
 }
 
+/// `slips` gets the first warning or unmet expectation.
 fn prediction(
     story: &DraftProof,
     mut drafts: Vec<DraftOption>,
     prover: &mut Prover<'_>,
     texts: &mut Texts,
+    slips: &mut Vec<Mistake>,
 ) -> Result<Choose<String>, Vec<Mistake>> {
-    prover.check_timeline(&story.text).map_err(|flaw| placed_in(story, flaw))?;
+    let slip = prover.check_timeline(&story.text).map_err(|flaw| placed_in(story, flaw))?;
+    slips.extend(slip.map(|flaw| mistake_in(story, flaw)));
     let all_expects: Vec<_> =
         drafts.iter_mut().map(DraftOption::take_expectations).collect::<Result<_, _>>()?;
 
     let mut options = Vec::new();
     for (draft, expects) in drafts.into_iter().zip(all_expects) {
         let DraftOption { line, is_right, .. } = draft;
-        check_option(&story.text, &expects, is_right)
-            .map_err(|Flaw { message, kind, .. }| Mistake { line, message, kind })?;
+        let in_option = |Flaw { message, kind, .. }| Mistake { line, message, kind };
+        let warning = check_option(&story.text, &expects, is_right).map_err(in_option)?;
+        if slips.is_empty() {
+            slips.extend(warning.map(in_option));
+        }
         options.push(ChooseOption::new(choice(draft, texts), Key::Confirmed { expects, is_right }));
     }
     Ok(Choose {
@@ -187,7 +223,6 @@ fn mistake_in(proof: &DraftProof, Flaw { spot, message, kind, .. }: Flaw) -> Mis
 fn claim_of(
     DraftClaim { code, language, says, fix, .. }: DraftClaim,
     options: Vec<ClaimOption<String>>,
-    proved: ProvedClaim,
     texts: &mut Texts,
 ) -> Claim<String> {
     let patched = fix.iter().flat_map(|fix| fix.patch.lines()).map(|line| &line[1..]);
@@ -198,7 +233,6 @@ fn claim_of(
         is_pseudocode: true,
         promise: plain(&promise),
         limit: texts.add(limit),
-        picture: proved.picture_of_fix,
         ..Fix::default()
     });
     Claim {
@@ -207,7 +241,7 @@ fn claim_of(
         colours,
         is_pseudocode: true,
         figure: None,
-        picture: proved.picture,
+        picture: None,
         fix: fix.map(Box::new),
         options,
     }

@@ -12,7 +12,7 @@ use crate::{
 use fencelab::wording::Lang;
 use fencelab_lesson::bilingual;
 
-/// A block without mistakes.
+/// A block that readers can be shown.
 #[derive(Clone, Debug)]
 pub struct QuizBlock {
     /// In their order.
@@ -21,11 +21,19 @@ pub struct QuizBlock {
     pub warnings: Vec<Mistake>,
 }
 
+impl QuizBlock {
+    /// Why some keys or fixes aren't proved. That fails a check, while a build only warns of it.
+    #[must_use]
+    pub fn unproved(&self) -> Vec<Mistake> {
+        self.questions.iter().flat_map(|placed| placed.unproved.clone()).collect()
+    }
+}
+
 /// Reads the text between the fences of a `fencelab-quiz` block, and runs its proofs. What we add to its questions, such
 /// as the labels of buttons, is in `lang`.
 ///
 /// # Errors
-/// The first mistake of each question.
+/// The first mistake of each question, unless they're all [unproved](QuizBlock::unproved) ones.
 pub fn read(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
     let block = read_for_lesson(text, lang)?;
     let mistakes: Vec<_> = block.questions.iter().filter_map(misspelt_belief).collect();
@@ -35,7 +43,7 @@ pub fn read(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
 /// [`read`] without a look at the beliefs' ids, since a lesson has its own list.
 ///
 /// # Errors
-/// The first mistake of each question. If that's a proof that can't be parsed, all its errors.
+/// As [`read`]. A proof that can't be parsed gives all its errors.
 pub fn read_for_lesson(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
     let mut warnings = Vec::new();
     let sections = checked_sections(text, &mut warnings).map_err(|mistake| vec![mistake])?;
@@ -48,14 +56,20 @@ pub fn read_for_lesson(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>
             .map_err(Vec::from)
             .and_then(|draft| question(draft, number, lang, &mut prover));
         match read.and_then(|placed| Ok(with_unique_id(placed, &questions)?)) {
-            Ok(placed) => questions.push(placed),
+            Ok(placed) => {
+                mistakes.extend_from_slice(&placed.unproved);
+                questions.push(placed);
+            }
             Err(found) => mistakes.extend(found),
         }
         if prover.has_hit_limit {
             break;
         }
     }
-    if mistakes.is_empty() { Ok(QuizBlock { questions, warnings }) } else { Err(mistakes) }
+    if mistakes.iter().any(|mistake| mistake.kind.stops_build()) {
+        return Err(mistakes);
+    }
+    Ok(QuizBlock { questions, warnings })
 }
 
 /// The nodes of each question, if the block is within its limits.

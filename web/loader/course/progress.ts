@@ -1,7 +1,9 @@
 // Exports the reader's progress to a file, and imports it into another browser.
 
+import { type LessonFingerprints, renamedForImport, storedFingerprints } from "../page/changed-lessons";
 import { all, answerKey, due, keepAll, PREFIX, type Entry } from "../page/kept";
 import type { Lang, Tools } from "../page/notes";
+import type { StoredEntry } from "../page/renaming";
 import { wordsIn } from "./course";
 import { missingMarks } from "./one-question-quiz";
 import { type Change, merge, undoing } from "./merge";
@@ -76,7 +78,8 @@ export function offer(at: HTMLElement, tools: Tools): void {
   const out = tools.button(words.out, () => {
     const kept = all();
     said.textContent = kept.length === 0 ? words.none : "";
-    if (kept.length > 0) save(JSON.stringify({ fencelab: 1, kept: Object.fromEntries(kept) }, null, 1));
+    const file = { fencelab: 1, kept: Object.fromEntries(kept), fingerprints: storedFingerprints() };
+    if (kept.length > 0) save(JSON.stringify(file, null, 1));
   });
   const into = tools.button(words.into, () => field.click());
   const undo = tools.button(words.undo, () => {
@@ -210,11 +213,12 @@ async function read(file: File): Promise<Entry[] | undefined> {
 // saved format.
 function entries(text: string): Entry[] | undefined {
   try {
-    const { fencelab, kept } = JSON.parse(text) as { fencelab?: unknown; kept?: unknown };
+    const { fencelab, kept, fingerprints = {} } = JSON.parse(text) as Record<string, unknown>;
     if (fencelab !== 1 || typeof kept !== "object" || kept === null) return undefined;
     const found = Object.entries(kept as Record<string, unknown>);
     const isGood = ([key, value]: [string, unknown]): boolean => key.startsWith(PREFIX) && typeof value === "string";
-    return found.length > 0 && found.every(isGood) ? (found as Entry[]) : undefined;
+    if (found.length === 0 || !found.every(isGood)) return undefined;
+    return renamedForImport(found as StoredEntry[], fingerprints as LessonFingerprints);
   } catch {
     return undefined;
   }

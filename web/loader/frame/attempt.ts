@@ -1,25 +1,26 @@
 // A student's work on the questions of a page: its score, and the state that an LMS or a SPLICE host keeps of it.
 
 import type { FencelabScore } from "fencelab/quiz";
-import { pack, unpack } from "../link/codec";
-import { all, type Entry, keepAll, LEVEL, PREFIX, saysSolved } from "../page/kept";
+import type { Fingerprint } from "../page/fingerprints";
+import { all, GONE, keepAll, PREFIX, saysSolved } from "../page/kept";
+import { Renaming, type StoredEntry } from "../page/renaming";
+import {
+  type FirstAnswer,
+  fitted,
+  fromChecksum,
+  isOfLevel,
+  packed,
+  renamed,
+  STATE_MAX,
+  type State,
+  unpacked,
+} from "./attempt-state";
 import { unlistedQuestions } from "./attempt-v1";
 import type { EmbedAnswers } from "./embed-answers";
 import { keysOf, replaceStorage } from "./page-storage";
 
-// SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
-const STATE_MAX = 4_095;
-
 // The islands whose answers count.
 export const SCORED = "fencelab-quiz, fencelab-level";
-
-interface FirstAnswer {
-  isRight: boolean;
-  // See `responseCode` in interactions.ts.
-  code: string;
-}
-
-type State = [answered: string[], right: string[], kept: Entry[], began?: string[], first?: [string, FirstAnswer][]];
 
 // The ids of a lesson's questions and levels.
 export interface Questions {
@@ -29,6 +30,13 @@ export interface Questions {
   spare: string[];
   // Those of which only the first answer counts.
   once: string[];
+}
+
+// What a lesson with quiz blocks knows its questions by.
+export interface Versions {
+  current: Fingerprint[];
+  // The version that a state without fingerprints is taken to be for.
+  firstSeen: Fingerprint[];
 }
 
 export class Attempt {
@@ -46,12 +54,16 @@ export class Attempt {
   #inBrowser: EmbedAnswers | undefined;
   // The questions that the attempt began with. It keeps them, however the lesson changes.
   #began: string[];
+  // Today's questions, and those of a restored state that the lesson no longer has.
+  #fingerprints: Fingerprint[];
 
   constructor(
     readonly lesson: string,
     readonly questions: Questions,
     inBrowser?: EmbedAnswers,
+    private readonly versions: Versions = { current: [], firstSeen: [] },
   ) {
+    this.#fingerprints = new Renaming(lesson, [], versions.current).fingerprints([]);
     this.#inBrowser = inBrowser;
     this.#prefix = `${PREFIX}${lesson}:`;
     this.#began = inBrowser?.began ?? questions.current;
@@ -137,27 +149,52 @@ export class Attempt {
   state(): string {
     const isMine = (key: string): boolean =>
       this.#isApart ? key.startsWith(this.#prefix) || isOfLevel(key) : this.#newKeys.has(key);
-    const entries = all().filter(([key]) => isMine(key) && !key.endsWith(":before"));
-    const kept = entries.map(
-      ([key, value]): Entry => [key.slice(isOfLevel(key) ? PREFIX.length : this.#prefix.length), value],
-    );
-    const rank = ([key, value = ""]: Entry): number => (key.startsWith("quiz:") ? 0 : value.length);
+    const kept = all().filter(([key]) => isMine(key) && !key.endsWith(":before"));
+    const rank = ([key, value]: StoredEntry): number => (key.startsWith(`${this.#prefix}quiz:`) ? 0 : value.length);
     kept.sort((one, other) => rank(one) - rank(other));
     const first = [...this.firstAnswers];
+    const fingerprints = fitted(this.#fingerprints, this.versions.current);
+    const parts = {
+      answered: [...this.#answered],
+      right: [...this.#right],
+      kept,
+      began: this.#began,
+      first,
+      fingerprints,
+    };
     for (;;) {
-      const parts: State = [[...this.#answered], [...this.#right], kept, this.#began];
-      if (first.length > 0) parts[4] = first;
-      const state = pack(new TextEncoder().encode(JSON.stringify(parts)));
+      const state = packed(this.lesson, parts);
       if (state.length <= STATE_MAX || kept.length + first.length === 0) return state;
       if (first.length > 0 && kept.every((entry) => rank(entry) === 0)) first.shift();
       else kept.pop();
     }
   }
 
+  // Whether a state has answers that are known only by their positions, although the lesson has fingerprints.
+  lacksFingerprints(state: string): boolean {
+    try {
+      return this.versions.current.length > 0 && unpacked(this.lesson, state).fingerprints === undefined;
+    } catch {
+      return false;
+    }
+  }
+
+  // A state with the ids of today's questions. Throws unless it's a state.
+  #read(text: string): State & { fingerprints: Fingerprint[] } {
+    const state = unpacked(this.lesson, text);
+    const { current, firstSeen } = this.versions;
+    const stored = state.fingerprints ?? firstSeen;
+    const earlier = typeof stored === "string" ? fromChecksum(stored, current) : stored;
+    // A lesson that has moved all its questions to TOML has no fingerprints, and keeps its ids.
+    if (current.length === 0) return { ...state, fingerprints: [] };
+    const gone = this.#fingerprints.filter(({ id }) => id.startsWith(GONE));
+    return renamed(this.lesson, state, earlier, [...current, ...gone]);
+  }
+
   // Whether a state has an answer or a point that the attempt lacks.
   isBehind(state: string): boolean {
     try {
-      const [answered, right] = unpacked(state);
+      const { answered, right } = this.#read(state);
       return answered.some((id) => !this.#answered.has(id)) || right.some((id) => !this.#right.has(id));
     } catch {
       return false;
@@ -168,7 +205,8 @@ export class Attempt {
   restore(state: string): void {
     if (!this.#isApart) this.#storeApart();
     try {
-      const [answered, right, kept, listed, first = []] = unpacked(state);
+      const { answered, right, kept, began: listed, first, fingerprints } = this.#read(state);
+      this.#fingerprints = fingerprints;
       for (const id of answered) this.#answered.add(id);
       // The state's answers came first.
       for (const [id, answer] of first) this.firstAnswers.set(id, answer);
@@ -177,8 +215,7 @@ export class Attempt {
       const began = listed ?? unlistedQuestions(this.lesson, answered, this.questions);
       // If none of them is left, the lesson is a new one.
       if (answered.length > 0 && began.some((id) => this.#canShow(id))) this.#began = began;
-      const entries = kept.map(([key, value]): Entry => [(key.startsWith(LEVEL) ? PREFIX : this.#prefix) + key, value]);
-      keepAll(entries.filter(([key, value = ""]) => !this.#newKeys.has(key) || (isOfLevel(key) && saysSolved(value))));
+      keepAll(kept.filter(([key, value]) => !this.#newKeys.has(key) || (isOfLevel(key) && saysSolved(value))));
     } catch {
       // Another version has written it, or something else did.
     }
@@ -194,14 +231,3 @@ export class Attempt {
     replaceStorage(kept);
   }
 }
-
-// Throws unless it's a state.
-function unpacked(state: string): State {
-  const [codec, data = ""] = state.split(".");
-  const bytes = unpack(codec, data);
-  if (typeof bytes === "string") throw new Error(`unreadable state: ${bytes}`);
-  return JSON.parse(new TextDecoder().decode(bytes)) as State;
-}
-
-// A level's key has no lesson, because several pages show it.
-const isOfLevel = (key: string): boolean => key.startsWith(PREFIX + LEVEL);

@@ -4,6 +4,7 @@
 import { markAnswers } from "../course/one-question-quiz";
 import type { Island } from "../islands/island";
 import { decode, type State } from "../link/codec";
+import { followChangedLessons, pageFingerprints } from "../page/changed-lessons";
 import type { Lang, Tools } from "../page/notes";
 import { borrowStorageIfBlocked } from "./borrowed-storage";
 import { keepNewScreensInView } from "./host-view";
@@ -32,6 +33,7 @@ function hideVerdict(): void {
 // Returns the student's id, if there's an LMS.
 export async function start(tools: Tools): Promise<string | undefined> {
   await borrowStorageIfBlocked();
+  followChangedLessons(pageFingerprints());
   markAnswers();
   const visit = followVisit();
   const options = new URLSearchParams(location.search);

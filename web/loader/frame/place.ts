@@ -1,6 +1,6 @@
 // Tells embeds apart that show the same thing: by the host's page, and by their order on it.
 
-import { checksum } from "./checksum";
+import { checksum } from "../page/checksum";
 
 // <fencelab-figure> names its frame with this and its place. A name stays while the reader follows links in the frame.
 export const FRAME_NAME = "fencelab:";

@@ -2,6 +2,7 @@
 // SCORM 1.2, or else with SPLICE messages (https://cssplice.org).
 
 import type { Island } from "../islands/island";
+import { firstSeen, pageFingerprints } from "../page/changed-lessons";
 import type { Tools } from "../page/notes";
 import { Attempt, type Questions, SCORED } from "./attempt";
 import { pageLesson, pageQuestions, showQuestions } from "./attempt-page";
@@ -28,7 +29,8 @@ export function reportScore(visit: Visit, tools: Tools): string | undefined {
 
   const lms = findLms();
   const inBrowser = lms || self === top ? undefined : keepAnswersApart(visit, lesson, questions, tools);
-  const attempt = new Attempt(lesson, questions, inBrowser);
+  const current = pageFingerprints()[lesson] ?? [];
+  const attempt = new Attempt(lesson, questions, inBrowser, { current, firstSeen: firstSeen(lesson) ?? current });
   const report = connect(lms, attempt, visit, tools);
   tellSummary(attempt);
   onAnswer((answer) => {

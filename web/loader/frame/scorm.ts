@@ -63,7 +63,9 @@ class GradedSession {
 
   start(): void {
     const { lms, attempt, backup } = this;
-    lms.markSent({ [STATE]: attempt.state(), [SCORE]: this.#launch.score, [STATUS]: this.#status });
+    // A state without fingerprints is saved again with them, before a later version of the lesson moves its questions.
+    const launchState = attempt.lacksFingerprints(lms.get(STATE)) ? lms.get(STATE) : attempt.state();
+    lms.markSent({ [STATE]: launchState, [SCORE]: this.#launch.score, [STATUS]: this.#status });
     const isSamePlayer = backup.read()?.playerId === lms.playerId;
     this.#restoreBackup(isSamePlayer);
     void this.#reportEarlierAnswers(isSamePlayer);

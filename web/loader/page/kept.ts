@@ -5,6 +5,9 @@ export const PREFIX = "fencelab:1:";
 // Below that, what comes before a level's id.
 export const LEVEL = "level:";
 
+// What the id of a question or an option begins with, once its lesson no longer has it (renaming.ts).
+export const GONE = ".gone-";
+
 export const answerKey = (lesson: string, question: string): string => `${PREFIX}${lesson}:quiz:${question}`;
 
 // How far the reader is in a level.
@@ -29,15 +32,18 @@ export function hasSeenHint(id: string): boolean {
 }
 
 export function noteHint(id: string): void {
-  if (!hasSeenHint(id)) keep(starsKey(id), (stored(starsKey(id)) ?? "none\t") + HINTED);
+  if (!hasSeenHint(id)) keep([starsKey(id), (stored(starsKey(id)) ?? "none\t") + HINTED]);
 }
 
 export const saysSolved = (progress: string): boolean => progress.startsWith("solved\t");
 
 // One entry, without copying all the others. Nothing if storage is blocked.
-export function stored(key: string): string | undefined {
+export const stored = (key: string): string | undefined => storedIn(undefined, key);
+
+// The same for a storage that a frame may have replaced as its `localStorage` since.
+export function storedIn(storage: Storage | undefined, key: string): string | undefined {
   try {
-    return localStorage.getItem(key) ?? undefined;
+    return (storage ?? localStorage).getItem(key) ?? undefined;
   } catch {
     return undefined;
   }
@@ -79,7 +85,8 @@ export function cards(): Map<string, Card> {
     const picks = listed.length === 0 && option !== "" ? [`${last}/${option}`] : listed;
     return [key.slice(prefix.length), { due: Number(due) * MINUTE_MS, option, isKnown, picks }];
   };
-  return new Map(all().filter(([key, card]) => key.startsWith(prefix) && CARD.test(card)).map(read));
+  const isAsked = (key: string): boolean => key.startsWith(prefix) && !key.startsWith(prefix + GONE);
+  return new Map(all().filter(([key, card]) => isAsked(key) && CARD.test(card)).map(read));
 }
 
 // When each card is due. No card waits longer than `daysMax`: one that does was answered while the
@@ -93,19 +100,19 @@ export function due(daysMax: number): Date[] {
 export type Entry = readonly [key: string, value: string | undefined];
 
 // Stores all entries, or leaves everything as it was. Returns whether they were stored.
-export function keepAll(entries: readonly Entry[]): boolean {
-  const kept = new Map(all());
-  if (entries.every(([key, value]) => keep(key, value))) return true;
+export function keepAll(entries: readonly Entry[], storage?: Storage): boolean {
+  const before = entries.map(([key]): Entry => [key, storedIn(storage, key)]);
+  if (entries.every((entry) => keep(entry, storage))) return true;
   // Delete everything new first, so that the old values have room again.
-  for (const [key] of entries) keep(key, undefined);
-  for (const [key] of entries) keep(key, kept.get(key));
+  for (const [key] of entries) keep([key, undefined], storage);
+  for (const entry of before) keep(entry, storage);
   return false;
 }
 
-function keep(key: string, value: string | undefined): boolean {
+function keep([key, value]: Entry, storage?: Storage): boolean {
   try {
-    if (value === undefined) localStorage.removeItem(key);
-    else localStorage.setItem(key, value);
+    if (value === undefined) (storage ?? localStorage).removeItem(key);
+    else (storage ?? localStorage).setItem(key, value);
     return true;
   } catch {
     return false;

@@ -44,8 +44,9 @@ export class FakeBrowser {
     Object.assign(this.storage, entries);
   }
 
-  // Starts a new page. Only the storage remains of the last one.
-  loadPage(options: PageOptions = {}): void {
+  // Starts a new page. Only the storage remains of the last one. Returns the list that gets its window's listeners.
+  loadPage(options: PageOptions = {}): (() => void)[] {
+    const listeners: (() => void)[] = [];
     const { host = "https://school.example", name = "", search = "" } = options;
     const matches: Record<string, boolean | undefined> = {
       "[data-attempts=first]": options.firstCounts,
@@ -57,10 +58,12 @@ export class FakeBrowser {
       self: globalThis,
       top: {},
       name,
+      addEventListener: (_: string, listener: () => void) => listeners.push(listener),
       document: { querySelector: (selector: string) => (matches[selector] ? {} : null) },
       location: { ancestorOrigins: [host], search },
     });
     setLocalStorage(() => this.storage);
+    return listeners;
   }
 }
 

@@ -1,7 +1,7 @@
 // Which embeds are the same one.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { checksum } from "../frame/checksum";
+import { checksum } from "../page/checksum";
 import { leavePlace, pageOf, takePlace } from "../frame/place";
 
 const SITE = "https://school.example";

@@ -14,9 +14,18 @@ pub struct Problem {
     /// The file and the line, as far as they are known.
     place: String,
     message: Words,
-    is_warning: bool,
+    severity: Severity,
     /// The problems that were found together with this one. The list is flat: their own `later` is empty.
     later: Vec<Problem>,
+}
+
+/// What a problem keeps an author from doing.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Severity {
+    Warning,
+    /// Fails a check, but doesn't stop a build.
+    Unproved,
+    Error,
 }
 
 /// Where a problem is.
@@ -42,7 +51,17 @@ impl Problem {
     }
 
     pub(crate) fn warning_if(mut self, is_warning: bool) -> Self {
-        self.change_each(|problem| problem.is_warning = is_warning);
+        let severity = if is_warning { Severity::Warning } else { Severity::Error };
+        self.change_each(|problem| problem.severity = severity);
+        self
+    }
+
+    /// Marks something that lacks a proof, although no run contradicts an answer key. Checks get stricter from release to
+    /// release, and a lesson that an earlier one has built has to keep building.
+    pub(crate) fn unproved_if(mut self, is_unproved: bool) -> Self {
+        if is_unproved {
+            self.change_each(|problem| problem.severity = Severity::Unproved);
+        }
         self
     }
 
@@ -89,10 +108,16 @@ impl Problem {
         self.later.iter_mut().for_each(change);
     }
 
-    /// Whether a site can be built in spite of it.
+    /// Whether a check passes in spite of it.
     #[must_use]
     pub fn is_warning(&self) -> bool {
-        self.is_warning
+        self.severity == Severity::Warning
+    }
+
+    /// Whether no site can be built because of it.
+    #[must_use]
+    pub fn stops_build(&self) -> bool {
+        self.severity == Severity::Error
     }
 
     /// Names a file in the message, so that the place can be where that file is asked for.
@@ -143,7 +168,7 @@ impl Problem {
     /// The message in one language, behind its place. Each later problem has a line of its own.
     #[must_use]
     pub fn in_lang(&self, lang: Lang) -> String {
-        let kind = match (self.is_warning, lang) {
+        let kind = match (self.is_warning(), lang) {
             (false, _) => "",
             (true, Lang::Zh) => "警告：",
             (true, Lang::En) => "warning: ",
@@ -188,7 +213,7 @@ impl Display for Problem {
 
 impl From<Words> for Problem {
     fn from(message: Words) -> Self {
-        Self { place: String::new(), message, is_warning: false, later: Vec::new() }
+        Self { place: String::new(), message, severity: Severity::Error, later: Vec::new() }
     }
 }
 

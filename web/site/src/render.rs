@@ -9,6 +9,7 @@ mod connections;
 pub mod course;
 pub mod embed;
 mod feedback;
+pub mod fingerprints;
 pub mod glossary;
 pub mod guide;
 pub mod indexes;

@@ -17,6 +17,7 @@ mod memory;
 mod notes;
 mod notices;
 mod proofs;
+mod question_ids;
 mod questions;
 mod self_tests;
 mod sentences;

@@ -180,13 +180,25 @@ impl Problems<'_> {
 
         let start = lines(&change.timeline);
         let is_there = |begin: &String| start.iter().any(|line| line.begins(begin));
-        let grade = change.in_lang(Lang::En).grade(&change.solution, Lang::En);
-        // `orders` says more about a solution that isn't proved.
-        let is_solved =
-            grade.is_met() && matches!(grade.objection, None | Some(Objection::Unproved(_)));
         self.add_if(is_met_already, ProblemCode::ThereAlready, path);
         self.add_if(!change.keep.iter().all(is_there), ProblemCode::KeepsNothing, path);
-        self.add_if(!is_solved, ProblemCode::NoSolution, path);
+
+        let grade = |lang| change.in_lang(lang).grade(&change.solution, lang);
+        let english = grade(Lang::En);
+        let breaks_own_rules =
+            matches!(english.objection, Some(Objection::NotKept(_) | Objection::NotOffered));
+        match english.objection {
+            _ if !english.is_met() || breaks_own_rules => {
+                self.add(ProblemCode::NoSolution, path, &Words::default());
+            }
+            // `orders` says more about a solution that fails in another order.
+            None | Some(Objection::Unproved(_)) => {}
+            Some(_) => {
+                let reason = |lang| grade(lang).objection.map(|objection| objection.message(lang));
+                let reason = Words::of(|lang| reason(lang).unwrap_or_default());
+                self.add(ProblemCode::SolutionRefused, path, &reason);
+            }
+        }
         self.orders(path, &change.solution, &change.goal);
     }
 

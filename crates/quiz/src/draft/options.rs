@@ -13,6 +13,7 @@ use std::collections::VecDeque;
 pub struct DraftOption {
     pub line: usize,
     pub id: String,
+    pub has_own_id: bool,
     pub belief: Option<String>,
     pub is_right: bool,
     /// Its first paragraph.
@@ -97,8 +98,18 @@ impl DraftOption {
         }
 
         let letter = ('a'..).nth(place).unwrap_or_default();
+        let has_own_id = attributes.id.is_some();
         let id = attributes.id.unwrap_or_else(|| letter.to_string());
-        Ok(Self { line, id, belief: attributes.belief, is_right, spans, more, feedback })
+        Ok(Self {
+            line,
+            id,
+            has_own_id,
+            belief: attributes.belief,
+            is_right,
+            spans,
+            more,
+            feedback,
+        })
     }
 
     /// Whether it ends with an expectation, as the options of a prediction do.

@@ -37,7 +37,7 @@ pub fn check(text: &str, fence_line: usize, warnings: &mut Vec<Mistake>) -> Vec<
     let unmet = run.unmet_expectations().map(|unmet| Mistake {
         line: line_in_block(unmet.line),
         message: Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang)),
-        kind: MistakeKind::Unproved,
+        kind: MistakeKind::Refuted,
     });
     unmet.collect()
 }

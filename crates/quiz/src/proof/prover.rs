@@ -1,18 +1,19 @@
 //! Proves a claim's key and its fix, or refuses them.
 
 use super::{
+    checked::{CheckedClaim, FixStatus},
     claim::{ClaimProofs, FixProofs, Proof},
     picture::{picture_of_claim, picture_of_fix},
     promise::Promise,
-    trial::{Trial, flaw_of_diagnostic, with_order},
+    text::{check_readable, first_slip},
+    trial::{Trial, with_order},
     verdict::{Flaw, Part, Refusal, Spot, Verdict},
 };
 use crate::limits::{BLOCK_STATES_MAX, EVENTS_MAX, PROOF_LINES_MAX, PROOF_STATES_MAX, WORKERS_MAX};
 use fencelab::{
     explore::{Answer, Explorer, Problem, STATES_MAX},
     program::Document,
-    timeline::{Code, ast::Property},
-    wording,
+    timeline::ast::Property,
 };
 use fencelab_lesson::{Words, bilingual, grader::FixRules, level};
 use std::ops::ControlFlow;
@@ -39,17 +40,6 @@ pub struct TriedScript {
     pub verdict: Verdict,
     /// Why that may be for another reason than its author means.
     pub slip: Option<Flaw>,
-}
-
-/// A claim whose key is right, and whose fix holds.
-#[derive(Clone, Debug)]
-pub struct ProvedClaim {
-    /// What was proved about its key, and then about its fix.
-    pub sentences: Vec<Words>,
-    /// An order of its proof, as a timeline. An SQL script has none.
-    pub picture: Option<String>,
-    /// An order of its fix's proof.
-    pub picture_of_fix: Option<String>,
 }
 
 /// Proves the claims of one block, or of `lesson.toml`.
@@ -82,12 +72,11 @@ impl Tried {
         }
     }
 
-    fn without_slip(self) -> Result<Self, Flaw> {
-        let slip = match &self {
+    fn slip(&self) -> Option<Flaw> {
+        match self {
             Self::Script(script) => script.slip.clone(),
             Self::Text(trial) => trial.slip(),
-        };
-        slip.map_or(Ok(self), Err)
+        }
     }
 }
 
@@ -104,12 +93,45 @@ impl<'a> Prover<'a> {
         Self { sql: Some(sql), states_left: None, has_hit_limit: false }
     }
 
-    /// # Errors
-    /// The first reason why the key or the fix isn't proved.
-    pub fn prove(&mut self, claim: &ClaimProofs) -> Result<ProvedClaim, Refusal> {
+    /// Tries a claim's proofs. A slip in one doesn't end the trial, because it would hide a wrong key from a build.
+    pub fn prove(&mut self, claim: &ClaimProofs) -> CheckedClaim {
+        let mut checked = CheckedClaim::default();
+        let outcome = self.prove_key(claim, &mut checked).and_then(|tried| match &claim.fix {
+            Some(fix) => self.prove_fix(fix, claim, &tried, &mut checked),
+            None => Ok(()),
+        });
+        checked.refuse(outcome.err());
+        checked
+    }
+
+    fn prove_key(
+        &mut self,
+        claim: &ClaimProofs,
+        checked: &mut CheckedClaim,
+    ) -> Result<Tried, Refusal> {
         let proof = &claim.proof;
-        let tried = self.try_claim(proof).map_err(|flaw| flaw.of(Part::Claim))?;
-        let Words { mut zh, mut en } = sentence_of_key(claim.is_true, tried.verdict(None))?;
+        let in_proof = |flaw: Flaw| flaw.of(Part::Claim);
+        check_property(proof).map_err(in_proof)?;
+        checked.refuse(self.check_text(proof).map_err(in_proof)?.map(in_proof));
+        let tried = self.try_orders(proof).map_err(in_proof)?;
+        checked.refuse(tried.slip().map(in_proof));
+
+        let Words { mut zh, mut en } = match sentence_of_key(claim.is_true, tried.verdict(None)) {
+            Ok(sentence) => sentence,
+            Err(refusal) if refusal.flaw.kind.stops_build() => return Err(refusal),
+            Err(refusal) => {
+                checked.refuse(Some(refusal));
+                return Ok(tried);
+            }
+        };
+        // An order that goes wrong is true to its text, whatever else that text lacks.
+        if checked.is_proved() || !claim.is_true {
+            checked.picture = tried.trial().map(|trial| picture_of_claim(proof, trial));
+        }
+        if !checked.is_proved() {
+            return Ok(tried);
+        }
+
         // That may be the point, as with a job that runs twice. Or else the goal has the wrong value.
         let in_turns = tried
             .trial()
@@ -119,29 +141,8 @@ impl<'a> Prover<'a> {
             zh += "即使轮流执行也会这样，和并发无关。";
             en += " That happens even when the workers take turns, so it takes no race.";
         }
-        let mut proved = ProvedClaim {
-            sentences: vec![bilingual!(zh: "答案的依据：{zh}", en: "proof of the key: {en}")],
-            picture: tried.trial().map(|trial| picture_of_claim(proof, trial)),
-            picture_of_fix: None,
-        };
-        if let Some(fix) = &claim.fix {
-            self.prove_fix(fix, claim, &tried, &mut proved)?;
-        }
-        Ok(proved)
-    }
-
-    fn try_claim(&mut self, proof: &Proof) -> Result<Tried, Flaw> {
-        if proof.is_sql && proof.property.is_some() {
-            return Err(Flaw::unreadable(
-                Spot::Field("property".to_owned()),
-                bilingual!(
-                    zh: "SQL脚本以自己的结论为准：删掉property，把不该出现的数据写在-- never下面",
-                    en: "an SQL script's own verdict decides: take out `property`, and name the harm under `-- never`",
-                ),
-            ));
-        }
-        self.check_text(proof)?;
-        self.try_orders(proof)?.without_slip()
+        checked.sentences.push(bilingual!(zh: "答案的依据：{zh}", en: "proof of the key: {en}"));
+        Ok(tried)
     }
 
     /// The promise has to hold with the fix and fail without it, with the same work and the same trouble.
@@ -150,11 +151,22 @@ impl<'a> Prover<'a> {
         fix: &FixProofs,
         claim: &ClaimProofs,
         tried_claim: &Tried,
-        proved: &mut ProvedClaim,
+        checked: &mut CheckedClaim,
     ) -> Result<(), Refusal> {
         let refused = |part, message| Err(Flaw::unproved(Spot::Whole, message).of(part));
-        check_terms(fix, claim)?;
-        self.check_text(&fix.with).map_err(|flaw| flaw.of(Part::Fix))?;
+        let in_fix = |flaw: Flaw| flaw.of(Part::Fix);
+        if claim.is_true {
+            checked.fix = FixStatus::Wrong;
+            return refused(
+                Part::Fix,
+                bilingual!(
+                    zh: "同事是对的，没有什么要改：请删掉改法",
+                    en: "the colleague is right, so there's nothing to fix: take out the fix",
+                ),
+            );
+        }
+        checked.refuse(new_assumption(fix, claim).map(in_fix));
+        checked.refuse(self.check_text(&fix.with).map_err(in_fix)?.map(in_fix));
         let [with, without] = fix.under_one_promise(&claim.proof);
         self.check_same_promise(&with, &without).map_err(|flaw| flaw.of(Part::WithoutFix))?;
 
@@ -165,12 +177,11 @@ impl<'a> Prover<'a> {
             tried_again = self.try_orders(&without).map_err(|flaw| flaw.of(Part::WithoutFix))?;
             &tried_again
         };
-        let fixed = self
-            .try_orders(&with)
-            .and_then(Tried::without_slip)
-            .map_err(|flaw| flaw.of(Part::Fix))?;
+        let fixed = self.try_orders(&with).map_err(in_fix)?;
+        checked.refuse(fixed.slip().map(in_fix));
         let holds = match fixed.verdict(Some(unfixed)) {
             Verdict::Fails { harm: Words { zh, en }, order } => {
+                checked.fix = FixStatus::Wrong;
                 let message = bilingual!(
                     zh: "这个改法不够。{zh}",
                     en: "this fix isn't enough. {en}",
@@ -205,9 +216,13 @@ impl<'a> Prover<'a> {
             );
         }
         let Words { zh, en } = holds?;
-        proved.sentences.push(bilingual!(zh: "改法的依据：{zh}", en: "proof of the fix: {en}"));
-        proved.picture_of_fix =
-            (!with.is_sql).then(|| picture_of_fix(&with, &without, proved.picture.as_deref()));
+        if checked.is_proved() {
+            checked
+                .sentences
+                .push(bilingual!(zh: "改法的依据：{zh}", en: "proof of the fix: {en}"));
+            let picture = || picture_of_fix(&with, &without, checked.picture.as_deref());
+            checked.fix = FixStatus::Proved((!with.is_sql).then(picture));
+        }
         Ok(())
     }
 
@@ -231,22 +246,20 @@ impl<'a> Prover<'a> {
                 en: "the same goals apply with and without the fix: both proofs have to be readable, with the same names for their stores and rows",
             )
         };
-        Err(Flaw::unreadable(Spot::Whole, message))
+        Err(Flaw::untried(Spot::Whole, message))
     }
 
-    /// Checks that a timeline or a program has no warnings, is small enough, and meets its own expectations.
-    pub(super) fn check_text(&mut self, proof: &Proof) -> Result<(), Flaw> {
+    /// Checks that a timeline or a program is readable and small enough. Returns its [`first_slip`].
+    pub(super) fn check_text(&mut self, proof: &Proof) -> Result<Option<Flaw>, Flaw> {
         if proof.is_sql {
-            return Ok(());
+            return Ok(None);
         }
         self.check_size(
             proof.text.lines().count() > PROOF_LINES_MAX,
             || bilingual!(zh: "{PROOF_LINES_MAX}行", en: "{PROOF_LINES_MAX} lines"),
         )?;
         let document = Document::parse(&proof.text);
-        if let Some(flaw) = first_diagnostic(&document) {
-            return Err(flaw);
-        }
+        check_readable(&document)?;
 
         let timeline = &document.timeline().timeline;
         self.check_size(
@@ -258,13 +271,7 @@ impl<'a> Prover<'a> {
             run.events.len() > EVENTS_MAX,
             || bilingual!(zh: "每次运行{EVENTS_MAX}个事件", en: "{EVENTS_MAX} events in one run"),
         )?;
-        match run.expectations.iter().find(|expected| !expected.passed && !document.is_program) {
-            Some(unmet) => {
-                let message = Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang));
-                Err(Flaw::unproved(Spot::Line(unmet.line + 1), message))
-            }
-            None => Ok(()),
-        }
+        Ok(first_slip(&proof.text))
     }
 
     fn check_size(&mut self, is_beyond: bool, limit: impl Fn() -> Words) -> Result<(), Flaw> {
@@ -308,7 +315,6 @@ impl<'a> Prover<'a> {
             return Ok(Tried::Text(Box::new(Trial { document, report, stake: terms.stake })));
         }
 
-        self.has_hit_limit = true;
         let message = if self.states_left == Some(0) && states_max < PROOF_STATES_MAX {
             bilingual!(
                 zh: "这个代码块里的证明加起来超过了{BLOCK_STATES_MAX}个状态：请拆成两个代码块",
@@ -320,22 +326,26 @@ impl<'a> Prover<'a> {
                 en: "the search stopped before it had tried every order (at most {states_max} states), so this proves nothing: use fewer workers or steps",
             )
         };
-        Err(Flaw::unreadable(Spot::Whole, message))
+        Err(Flaw::untried(Spot::Whole, message))
     }
 }
 
-/// The first error of a text with the later ones, or else its first warning.
-pub(super) fn first_diagnostic(document: &Document) -> Option<Flaw> {
-    // Lines may well be grouped by client, since the search tries every order.
-    let mut warnings = document.diagnostics.iter().filter(|found| found.code() != Code::OutOfOrder);
-    let mut errors = document.errors();
-    let first = errors.next().or(warnings.next()).map(flaw_of_diagnostic)?;
-    Some(Flaw { later: errors.map(flaw_of_diagnostic).collect(), ..first })
+fn check_property(proof: &Proof) -> Result<(), Flaw> {
+    if !proof.is_sql || proof.property.is_none() {
+        return Ok(());
+    }
+    Err(Flaw::unreadable(
+        Spot::Field("property".to_owned()),
+        bilingual!(
+            zh: "SQL脚本以自己的结论为准：删掉property，把不该出现的数据写在-- never下面",
+            en: "an SQL script's own verdict decides: take out `property`, and name the harm under `-- never`",
+        ),
+    ))
 }
 
 /// What the proof has shown, if that's what the key says.
 fn sentence_of_key(is_true: bool, verdict: Verdict) -> Result<Words, Refusal> {
-    let message = match (is_true, verdict) {
+    let flaw = match (is_true, verdict) {
         (true, Verdict::Holds(sentence)) | (false, Verdict::Fails { harm: sentence, .. }) => {
             return Ok(sentence);
         }
@@ -348,36 +358,35 @@ fn sentence_of_key(is_true: bool, verdict: Verdict) -> Result<Words, Refusal> {
                 zh: "标为正确的选项说同事是对的，但证明有一种顺序会出问题：请改答案，或者改证明。{zh}",
                 en: "the option that's marked as right says yes, but an order of the proof goes wrong: change the key or the proof. {en}",
             );
-            with_order(&message, &order)
+            Flaw::refuted(with_order(&message, &order))
         }
-        (false, Verdict::Holds(_)) => bilingual!(
+        (false, Verdict::Holds(_)) => Flaw::refuted(bilingual!(
             zh: "标为正确的选项说同事错了，但证明在任何顺序下都不出问题：请改答案，或者改证明",
             en: "the option that's marked as right says no, but no order of the proof goes wrong: change the key or the proof",
-        ),
-        (false, Verdict::Empty(Flaw { message: Words { zh, en }, .. })) => bilingual!(
-            zh: "标为正确的选项说同事错了，但证明没有找到这个问题：{zh}",
-            en: "the option that's marked as right says no, but no order of the proof has that harm: {en}",
+        )),
+        (false, Verdict::Empty(Flaw { message: Words { zh, en }, .. })) => Flaw::unproved(
+            Spot::Whole,
+            bilingual!(
+                zh: "标为正确的选项说同事错了，但证明没有找到这个问题：{zh}",
+                en: "the option that's marked as right says no, but no order of the proof has that harm: {en}",
+            ),
         ),
     };
-    Err(Flaw::unproved(Spot::Whole, message).of(Part::Key))
+    Err(flaw.of(Part::Key))
 }
 
 /// A fix may add to the trouble that its claim is about, but can't assume any of it away.
-fn check_terms(fix: &FixProofs, claim: &ClaimProofs) -> Result<(), Refusal> {
-    let message = if claim.is_true {
-        bilingual!(
-            zh: "同事是对的，没有什么要改：请删掉改法",
-            en: "the colleague is right, so there's nothing to fix: take out the fix",
-        )
-    } else if fix.with.short_pauses && !claim.proof.short_pauses {
+fn new_assumption(fix: &FixProofs, claim: &ClaimProofs) -> Option<Flaw> {
+    if !fix.with.short_pauses || claim.proof.short_pauses {
+        return None;
+    }
+    Some(Flaw::unproved(
+        Spot::Whole,
         bilingual!(
             zh: "改法假定暂停都很短，同事的说法却没有这个假定：两边都写，或者都不写",
             en: "the fix assumes short pauses, but the claim doesn't: assume them for both, or for neither",
-        )
-    } else {
-        return Ok(());
-    };
-    Err(Flaw::unproved(Spot::Whole, message).of(Part::Fix))
+        ),
+    ))
 }
 
 fn rules<'t>(unfixed: &'t Trial, with: &Proof, fix: &FixProofs) -> FixRules<'t> {

@@ -2,7 +2,8 @@
 
 use super::{
     claim::Proof,
-    prover::{Prover, first_diagnostic},
+    prover::Prover,
+    text::{check_readable, first_warning},
     verdict::{Flaw, Spot},
 };
 use fencelab::{
@@ -23,12 +24,12 @@ pub enum ExerciseFlaw {
 }
 
 impl Prover<'_> {
-    /// Checks that a text is a timeline without warnings, is small enough, and meets its own expectations.
-    pub(crate) fn check_timeline(&mut self, text: &str) -> Result<(), Flaw> {
-        self.check_text(&Proof { text: text.to_owned(), ..Proof::default() })?;
+    /// Checks that a text is a timeline, and is small enough. Returns its first warning or unmet expectation.
+    pub(crate) fn check_timeline(&mut self, text: &str) -> Result<Option<Flaw>, Flaw> {
+        let slip = self.check_text(&Proof { text: text.to_owned(), ..Proof::default() })?;
         let document = Document::parse(text);
         if !document.is_program && !document.parsed.timeline.lines.is_empty() {
-            return Ok(());
+            return Ok(slip);
         }
         Err(Flaw::unreadable(
             Spot::Whole,
@@ -39,45 +40,42 @@ impl Prover<'_> {
         ))
     }
 
-    /// The exercise whose goals are the `expect` lines of its start, and what was proved about it.
+    /// The exercise whose goals are the `expect` lines of its start, and why it isn't proved.
     pub(crate) fn prove_exercise(
         &mut self,
         start: &str,
         solution: &str,
-    ) -> Result<(Change, Words), ExerciseFlaw> {
+    ) -> Result<(Change, Vec<ExerciseFlaw>), ExerciseFlaw> {
         let in_start = |message| ExerciseFlaw::Start(Flaw::unreadable(Spot::Whole, message));
         let (story, goal) = split_goal(start);
-        self.check_timeline(&story).map_err(ExerciseFlaw::Start)?;
+        let of_story = self.check_timeline(&story).map_err(ExerciseFlaw::Start)?;
+        let whole_start = Document::parse(start);
+        check_readable(&whole_start).map_err(ExerciseFlaw::Start)?;
         // A goal with a warning, such as a misspelt row, may be missed for the wrong reason.
-        if let Some(flaw) = first_diagnostic(&Document::parse(start)) {
-            return Err(ExerciseFlaw::Start(flaw));
-        }
+        let of_start = of_story.or_else(|| first_warning(&whole_start));
         if goal.is_empty() {
             return Err(in_start(bilingual!(
                 zh: "这道题没有目标：请在这条时间线里写上它还做不到的`expect`行，例如`expect acknowledged-write-lost violated`",
                 en: "this exercise has no goal: add `expect` lines that this timeline doesn't meet yet, such as `expect acknowledged-write-lost violated`",
             )));
         }
-        self.check_timeline(solution).map_err(ExerciseFlaw::Solution)?;
+        let of_solution = self.check_timeline(solution).map_err(ExerciseFlaw::Solution)?;
+        let slip = of_start.map(ExerciseFlaw::Start).or(of_solution.map(ExerciseFlaw::Solution));
 
         let (solved, _) = split_goal(solution);
         let [story, solved] = [story, solved].map(|text| format!("{}\n", text.trim()));
-        let change = Change::from_solution(&story, &goal, &solved).map_err(|flaw| {
-            self.has_hit_limit |= matches!(flaw, SolutionFlaw::TooLarge);
-            explained(flaw)
-        })?;
-        let sentence = sentence_of_exercise(&change);
-        Ok((change, sentence))
+        let (change, flaw) = Change::from_solution(&story, &goal, &solved);
+        Ok((change, slip.into_iter().chain(flaw.map(explained)).collect()))
     }
 }
 
-/// Checks that an option is marked as right if, and only if, the run meets its `expect` lines.
-pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<(), Flaw> {
+/// Checks that an option is marked as right if, and only if, the run meets its `expect` lines. Returns their first warning.
+pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<Option<Flaw>, Flaw> {
     let is_met =
         holds(timeline, expects).map_err(|error| Flaw::unreadable(Spot::Whole, error.message))?;
-    check_names(timeline, expects)?;
+    let warning = check_names(timeline, expects)?;
     let message = match (is_right, is_met) {
-        (true, true) | (false, false) => return Ok(()),
+        (true, true) | (false, false) => return Ok(warning),
         (true, false) => {
             let Words { zh, en } = Words::of(|lang| what_happens(timeline, expects, lang));
             bilingual!(
@@ -90,11 +88,11 @@ pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<(),
             en: "the run meets this option's expectation, but it has no `[x]`: mark it, or change what it expects",
         ),
     };
-    Err(Flaw::unproved(Spot::Whole, message))
+    Err(Flaw::refuted(message))
 }
 
-/// An expectation with a misspelt name would be false for that reason alone.
-fn check_names(timeline: &str, expects: &str) -> Result<(), Flaw> {
+/// An expectation with a misspelt name would be false for that reason alone. Returns the first warning.
+fn check_names(timeline: &str, expects: &str) -> Result<Option<Flaw>, Flaw> {
     let both = Document::parse(&format!("{timeline}\n{expects}"));
     let known = parse(timeline).timeline.cast.clients;
     match both.parsed.timeline.cast.clients.iter().find(|name| !known.contains(name)) {
@@ -102,7 +100,7 @@ fn check_names(timeline: &str, expects: &str) -> Result<(), Flaw> {
             Spot::Whole,
             bilingual!(zh: "时间线里没有{name}：请检查拼写", en: "the timeline has no {name}: check the spelling"),
         )),
-        None => first_diagnostic(&both).map_or(Ok(()), Err),
+        None => check_readable(&both).map(|()| first_warning(&both)),
     }
 }
 
@@ -138,9 +136,9 @@ fn split_goal(text: &str) -> (String, String) {
 }
 
 fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
-    let unproved = |message| Flaw::unproved(Spot::Whole, message);
+    let does_not_count = |Words { zh, en }| bilingual!(zh: "这个解法不算数。{zh}", en: "this solution doesn't count. {en}");
     match flaw {
-        SolutionFlaw::ThereAlready => ExerciseFlaw::Start(unproved(bilingual!(
+        SolutionFlaw::ThereAlready => ExerciseFlaw::Start(Flaw::refuted(bilingual!(
             zh: "这条时间线已经达到了目标，读者无事可做：请改时间线，或者改`expect`行",
             en: "this timeline meets its goals already, so there's nothing to do: change it, or its `expect` lines",
         ))),
@@ -149,16 +147,18 @@ fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
                 let texts: Vec<_> = goals.iter().map(|goal| goal.in_lang(lang)).collect();
                 texts.join(pick!(lang, zh: "；", en: "; "))
             });
-            ExerciseFlaw::Solution(unproved(bilingual!(
+            ExerciseFlaw::Solution(Flaw::refuted(bilingual!(
                 zh: "这个解法没有达到目标：{zh}",
                 en: "this solution doesn't meet the goal: {en}",
             )))
         }
-        SolutionFlaw::Refused(Words { zh, en }) => ExerciseFlaw::Solution(unproved(bilingual!(
-            zh: "这个解法不算数。{zh}",
-            en: "this solution doesn't count. {en}",
-        ))),
-        SolutionFlaw::TooLarge => ExerciseFlaw::Solution(Flaw::unreadable(
+        SolutionFlaw::FailsInAnotherOrder(reason) => {
+            ExerciseFlaw::Solution(Flaw::refuted(does_not_count(reason)))
+        }
+        SolutionFlaw::Refused(reason) => {
+            ExerciseFlaw::Solution(Flaw::unproved(Spot::Whole, does_not_count(reason)))
+        }
+        SolutionFlaw::TooLarge => ExerciseFlaw::Solution(Flaw::untried(
             Spot::Whole,
             bilingual!(
                 zh: "`holds`要在每种顺序下都成立，可是顺序太多，没能试完（最多{TYPED_STATES_MAX}个状态）：请减少客户端或步骤",
@@ -168,7 +168,7 @@ fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
     }
 }
 
-fn sentence_of_exercise(change: &Change) -> Words {
+pub fn sentence_of_exercise(change: &Change) -> Words {
     let Words { zh: orders_zh, en: orders_en } = if change.is_about_every_order() {
         bilingual!(zh: "在每种顺序下都", en: "in every order")
     } else {

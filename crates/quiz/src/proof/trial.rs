@@ -6,7 +6,7 @@ use fencelab::{
     pick,
     program::Document,
     sim::EventKind,
-    timeline::{Diagnostic, ast::Property, parse},
+    timeline::{ast::Property, parse},
     wording,
 };
 use fencelab_lesson::{Words, bilingual};
@@ -332,12 +332,4 @@ pub(super) fn with_order(message: &Words, order: &Words) -> Words {
         let lines = order.in_lang(lang).lines().filter(|line| !line.is_empty());
         lines.fold(message.to_lang(lang), |text, line| format!("{text}\n    {line}"))
     })
-}
-
-/// A text's error or warning. Either is a mistake in a proof.
-pub(super) fn flaw_of_diagnostic(found: &Diagnostic) -> Flaw {
-    let message = Words::of(|lang| {
-        [found.message(lang), found.help(lang)].join(pick!(lang, zh: "：", en: ": "))
-    });
-    Flaw::unreadable(Spot::Line(found.line + 1), message)
 }

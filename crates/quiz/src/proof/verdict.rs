@@ -26,7 +26,7 @@ pub struct Flaw {
     pub spot: Spot,
     /// What's wrong, and what to do.
     pub message: Words,
-    /// Whether the proof could be tried at all.
+    /// What a check and a build make of it.
     pub kind: MistakeKind,
     /// The other errors of a proof that can't be parsed.
     pub later: Vec<Flaw>,
@@ -66,16 +66,24 @@ pub enum Part {
 }
 
 impl Flaw {
-    /// The flaw of a proof that was tried, or could be.
+    /// A flaw of the kind [`MistakeKind::Unproved`].
     #[must_use]
     pub fn unproved(spot: Spot, message: Words) -> Self {
         Self { spot, message, kind: MistakeKind::Unproved, later: Vec::new() }
     }
 
-    /// The flaw of a proof that can't be tried.
+    /// A flaw of the kind [`MistakeKind::Untried`].
     #[must_use]
-    pub fn unreadable(spot: Spot, message: Words) -> Self {
-        Self { spot, message, kind: MistakeKind::Unreadable, later: Vec::new() }
+    pub fn untried(spot: Spot, message: Words) -> Self {
+        Self { kind: MistakeKind::Untried, ..Self::unproved(spot, message) }
+    }
+
+    pub(super) fn unreadable(spot: Spot, message: Words) -> Self {
+        Self { kind: MistakeKind::Unreadable, ..Self::unproved(spot, message) }
+    }
+
+    pub(super) fn refuted(message: Words) -> Self {
+        Self { kind: MistakeKind::Refuted, ..Self::unproved(Spot::Whole, message) }
     }
 
     /// This flaw and the later ones, one by one.

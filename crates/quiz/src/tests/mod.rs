@@ -8,8 +8,11 @@ use crate::{Mistake, QuizBlock, page::code_blocks};
 use fencelab::wording::Lang;
 use fencelab_lesson::question::{Claim, Kind, Question};
 
+/// Reads a block as a check does, which fails unless all is proved.
 fn read(text: &str) -> Result<QuizBlock, Vec<Mistake>> {
-    crate::read(text, Lang::En)
+    let block = crate::read(text, Lang::En)?;
+    let unproved = block.unproved();
+    if unproved.is_empty() { Ok(block) } else { Err(unproved) }
 }
 
 /// The manual's quiz, and the lines that add its fix.

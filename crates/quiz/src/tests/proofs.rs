@@ -155,7 +155,7 @@ fn a_block_beyond_a_limit_is_refused() {
         (about("timeline", &"A read\n".repeat(61)), "60 lines"),
         (about("program", &COUNTER.replace("A, B", "A, B, C, D, E")), "4 workers"),
         (about("timeline", "lock L\nA acquire\nA work 1h renewing every 1s\n"), "300 events"),
-        (format!("# Q\n{}", about("program", &large)).repeat(2), "at most 50000 states"),
+        (about("program", &large), "at most 50000 states"),
     ] {
         let mistakes = told(&read(&text).expect_err(words));
         assert!(mistakes.contains(words) && mistakes.lines().count() == 1, "{words}: {mistakes}");

@@ -30,6 +30,7 @@ impl Reading {
             Ok(block) => block,
             Err(mistakes) => return Self { mistakes: remarks(&mistakes, lang), ..Self::default() },
         };
+        let warnings = remarks(&[block.unproved(), block.warnings].concat(), lang);
         let questions: Vec<_> = block.questions.into_iter().map(|placed| placed.question).collect();
         let printed = (0..questions.len())
             .map(|place| PrintedQuestion::of(&questions, place, lang))
@@ -37,7 +38,6 @@ impl Reading {
         let texts = questions.iter().flat_map(|question| &question.formatted);
         let spans = texts.flat_map(|text| &text.passages).flat_map(Passage::spans);
         let pictures = spans.filter_map(|span| span.picture.clone()).collect();
-        let warnings = remarks(&block.warnings, lang);
         Self { questions, printed, pictures, mistakes: Vec::new(), warnings }
     }
 }

@@ -1,8 +1,9 @@
 // Finds the question and the option of a stored answer by their words. Ids can't do that: `q1` and `a` go by the order,
 // and an author may give an old id to a new question.
 
-import { checksum } from "../../../loader/frame/checksum";
+import { checksum } from "../../../loader/page/checksum";
 import { optionsOf, type Question, type QuestionOption } from "../../../loader/islands/question";
+import { type Fingerprint, pairUp } from "../../../loader/page/fingerprints";
 
 // The marks of the options that were checked, with spaces between them. `null` is "I don't know", or giving up. An
 // exercise has the text that solved it, or `MISSED`.
@@ -45,27 +46,13 @@ export function pickedIn(question: Question, given: Try | undefined): QuestionOp
   return picked.every((option) => option !== undefined) ? picked : [];
 }
 
-// Several questions may have the same text, such as "Which is true?". An answer then belongs to the one that has
-// most of its options.
+// The answer to each question that has one.
 export function answersTo(questions: Question[], answers: Answer[]): Map<Question, Answer> {
-  const pairs = questions.flatMap((question) => {
-    const { words, options } = newAnswer(question, []);
-    const alike = answers.filter((answer) => answer.words === words);
-    return alike.map((answer) => {
-      const shared = answer.options.filter((option) => options.includes(option)).length;
-      return { question, answer, shared, hasSameId: Number(answer.id === question.id) };
-    });
-  });
-  pairs.sort((one, other) => other.shared - one.shared || other.hasSameId - one.hasSameId);
+  const earlier = answers.map((answer) => ({ ...fingerprintOf(answer), answer }));
+  const current = questions.map((question) => ({ ...fingerprintOf(newAnswer(question, [])), question }));
+  return new Map([...pairUp(earlier, current)].map(([{ answer }, { question }]) => [question, answer]));
+}
 
-  const found = new Map<Question, Answer>();
-  const used = new Set<Answer>();
-  for (const { question, answer, shared } of pairs) {
-    // One option in common, such as "None of these", doesn't make two long lists the same question.
-    const isSame = 2 * shared >= Math.min(answer.options.length, optionsOf(question).length);
-    if (!isSame || found.has(question) || used.has(answer)) continue;
-    found.set(question, answer);
-    used.add(answer);
-  }
-  return found;
+function fingerprintOf({ id, words, options }: Answer): Fingerprint {
+  return { id, words: [words], options: options.map((mark) => ({ id: mark, words: [mark] })) };
 }

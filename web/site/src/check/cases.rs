@@ -59,7 +59,7 @@ fn sql_is_safe(place: &str, case: &Case, (sql, options): (&str, Options), report
     let scripts: BTreeSet<_> = all_numbers.map(|numbers| case.filled(sql, &numbers)).collect();
     for script in scripts {
         if let Some(Words { zh, en }) = why_not_safe(&script, options) {
-            report.problem(place, bilingual!(zh: "sql：{zh}", en: "`sql`: {en}\n{script}"));
+            report.unproved(place, bilingual!(zh: "sql：{zh}", en: "`sql`: {en}\n{script}"));
         }
     }
 }
@@ -94,7 +94,7 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
         report,
     );
     if let Some(words) = design.shows.as_ref().filter(|words| !example.contains(*words)) {
-        report.problem(
+        report.unproved(
             place,
             bilingual!(
                 zh: "反例里没有“{words}”",

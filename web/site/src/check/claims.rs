@@ -18,19 +18,19 @@ pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     }
     for (id, claim, files) in lesson.claims_of_toml() {
         report.counts.add("claims", 1);
-        let proved = match files.prove() {
-            Ok(proved) => proved,
-            Err(refusal) => {
-                let key = claim.options.iter().find(|option| option.is_right);
-                let key = key.map_or("", |key| &key.choice.id);
+        let checked = files.prove();
+        if !checked.is_proved() {
+            let key = claim.options.iter().find(|option| option.is_right);
+            let key = key.map_or("", |key| &key.choice.id);
+            for refusal in checked.refusals {
                 report.once(files.problem(refusal, &lesson.file, id, key));
-                continue;
             }
-        };
+            continue;
+        }
         let place = spot::of(&lesson.file, id);
-        report
-            .proved
-            .extend(proved.sentences.into_iter().map(|sentence| Problem::new(sentence).at(&place)));
+        report.proved.extend(
+            checked.sentences.into_iter().map(|sentence| Problem::new(sentence).at(&place)),
+        );
 
         let is_on_page = lesson.is_self_test || lesson.asked().any(|asked| asked.id == id);
         if book.author == Author::Project && is_on_page && !claim.is_true() && claim.fix.is_none() {

@@ -5,7 +5,7 @@ use fencelab::{
     explore::{self, Answer, Options},
     program::Document,
     timeline,
-    timeline::Code,
+    timeline::{Code, Severity},
     wording,
 };
 use fencelab_lesson::{Words, bilingual};
@@ -29,11 +29,16 @@ pub fn executed(place: &str, text: &str, report: &mut Report) -> usize {
 /// Parses a text that mustn't have errors or warnings. A lesson may show a pitfall on purpose.
 pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {
     let document = Document::parse(text);
-    for diagnostic in &document.diagnostics {
+    for error in document.errors() {
+        report.problem(place, Words::of(|lang| error.message(lang)));
+    }
+    for diagnostic in
+        document.diagnostics.iter().filter(|found| found.severity == Severity::Warning)
+    {
         // A timeline is one order, which may leave a goal's row alone. A program stands for all orders.
         let has_idle_goal = document.is_program && diagnostic.code() == Code::UnwrittenGoal;
         if has_idle_goal || !diagnostic.is_pitfall() {
-            report.problem(place, Words::of(|lang| diagnostic.message(lang)));
+            report.unproved(place, Words::of(|lang| diagnostic.message(lang)));
         }
     }
     document.is_readable().then_some(document)
@@ -57,7 +62,7 @@ pub fn expect(
     };
     if found == "unproved" || wanted.is_some_and(|wanted| wanted != found) {
         let wanted = wanted.unwrap_or("broken/safe");
-        report.problem(
+        report.unproved(
             place,
             bilingual!(zh: "结论是{found}，不是{wanted}", en: "the answer is {found}, not {wanted}"),
         );

@@ -30,6 +30,10 @@ pub fn check(book: &Book, report: &mut Report) {
             else {
                 continue;
             };
+            // `claims::check` reports a fix that isn't proved, and readers get no picture of it.
+            if !all.prove().is_proved() {
+                continue;
+            }
             report.counts.add("fixes", 1);
             let [with, without] = proofs.under_one_promise(&all.proofs.proof);
             let checked = CheckedFix { book, lesson, question, fix, files, with, without };

@@ -47,6 +47,11 @@ impl Report {
         self.problems.push(Problem::warning(message).at(place));
     }
 
+    /// Adds a problem that fails a check, but doesn't stop an author's build.
+    pub(crate) fn unproved(&mut self, place: impl Display, message: Words) {
+        self.problems.push(Problem::new(message).unproved_if(true).at(place));
+    }
+
     /// Adds a problem of a file that several questions may use.
     pub(crate) fn once(&mut self, problem: Problem) {
         if !self.problems.contains(&problem) {
@@ -60,8 +65,8 @@ impl Report {
         place: impl Display,
         found: fencelab_lesson::question::Problem,
     ) {
-        self.problems
-            .push(Problem::from(found.message).warning_if(found.code.is_style()).at(place));
+        let problem = Problem::from(found.message).warning_if(found.code.is_style());
+        self.problems.push(problem.unproved_if(found.code.is_unproved()).at(place));
     }
 
     /// For this project's lessons, every warning is an error. And they have something of every kind: where nothing was

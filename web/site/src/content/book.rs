@@ -15,6 +15,7 @@ use crate::{
         lesson_reader,
         level::{self, Filed},
         manual::Manual,
+        question_ids,
         shelf::{self, Shelf},
         syntax::{self, Topic},
         takeaway::{self, Takeaway},
@@ -167,6 +168,7 @@ impl Book {
         let read_all = |folders: Vec<PathBuf>| -> Result<Vec<Lesson>, Problem> {
             let all = folders.into_iter().map(|path| lesson_reader::read(path, &root, &langs));
             let mut all = Problem::gather(all)?;
+            question_ids::qualify_repeated(&mut all);
             balance(&mut all);
             Ok(all)
         };

@@ -21,7 +21,7 @@ impl Lesson {
         let predictions = self.predictions.iter().map(|(id, item)| {
             (format!("predict-{}", item.id), self.embedded_predictions.get(id).unwrap_or(item))
         });
-        let questions = self.items().map(|item| (item.id.clone(), item));
+        let questions = self.items().map(|item| (self.question_name(item).clone(), item));
         for (name, item) in predictions.chain(questions) {
             if all.insert(name.clone(), Embed::Question(item)).is_some() {
                 return Err(Problem::new(bilingual!(

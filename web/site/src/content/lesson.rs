@@ -10,6 +10,7 @@ use crate::{
         layout::{self, SELF_TEST},
         name::{is_name, twice},
         prose::{Directive, Heading, Prose},
+        question_ids::WrittenIds,
         questions::{self, ClaimFiles, PredictFile, QuizFile},
         quiz_blocks,
         replaced::Successors,
@@ -69,7 +70,9 @@ pub struct Lesson {
     /// Its quizzes, by name.
     pub quizzes: BTreeMap<String, Quiz>,
     /// Where its prose has the quizzes, questions and options that are in code blocks.
-    block_places: BTreeMap<String, String>,
+    pub(super) block_places: BTreeMap<String, String>,
+    /// For each question in a code block, the ids that its author has written.
+    pub(super) written_ids: BTreeMap<String, WrittenIds>,
     /// The proofs of the claims in `lesson.toml`, by the question's id.
     claim_files: BTreeMap<String, ClaimFiles>,
     /// Which of its questions have replaced which.
@@ -476,8 +479,8 @@ pub fn read_files(
         prose[lang as usize] = read_prose(path, file.title.as_ref(), lang, root, &mut attachments)?;
         prose[lang as usize].name_sections(&file.former_sections);
     }
-    let blocks = keep(quiz_blocks::read(&id, &mut prose, langs), problems).unwrap_or_default();
-    let block_places = blocks.add_to(&mut quizzes)?;
+    let mut blocks = keep(quiz_blocks::read(&id, &mut prose, langs), problems).unwrap_or_default();
+    blocks.add_to(&mut quizzes)?;
     let File { title, description, search, minutes, cards, source: sources, .. } = file;
     Ok(Lesson {
         id,
@@ -499,7 +502,8 @@ pub fn read_files(
         embedded_predictions,
         covers_until,
         quizzes,
-        block_places,
+        block_places: blocks.places,
+        written_ids: blocks.written_ids,
         claim_files,
         successors,
         former_levels: file.former_levels,

@@ -6,6 +6,7 @@ use crate::{
         memo::Memo,
         name,
         prose::{Prose, QuizSource},
+        question_ids::WrittenIds,
     },
     problem::Problem,
 };
@@ -22,10 +23,13 @@ use std::{collections::BTreeMap, path::Path};
 pub struct BlockQuizzes<Text = Words> {
     quizzes: Vec<Quiz<Text>>,
     /// The file and line of each `QUIZ`, `QUESTION` and `QUESTION/OPTION`.
-    places: BTreeMap<String, String>,
+    pub places: BTreeMap<String, String>,
+    /// By the question's id.
+    pub written_ids: BTreeMap<String, WrittenIds>,
 }
 
-/// With two languages, each block is paired with the one in the same place of the other file. `prose` gets the warnings.
+/// With two languages, each block is paired with the one in the same place of the other file. `prose` gets the warnings,
+/// and what isn't proved.
 pub fn read(lesson: &str, prose: &mut [Prose; 2], langs: &[Lang]) -> Result<BlockQuizzes, Problem> {
     if let [lang] = *langs {
         let only = of_prose(lesson, &mut prose[lang as usize], lang)?;
@@ -60,15 +64,17 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
     let mut count = 0;
     for QuizSource { id, line: fence, text } in &prose.quizzes {
         let place = |line: usize| prose.place(fence + line);
+        let problem = |Mistake { line, message, kind }| {
+            Problem::new(message).unproved_if(!kind.stops_build()).at(place(line))
+        };
         let block = match READ.get(&(text, lang), || read_for_lesson(text, lang)) {
             Ok(block) => block,
             Err(found) => {
-                let placed =
-                    |mistake: Mistake| Problem::new(mistake.message).at(place(mistake.line));
-                mistakes.extend(found.into_iter().map(placed));
+                mistakes.extend(found.into_iter().map(problem));
                 continue;
             }
         };
+        warnings.extend(block.unproved().into_iter().map(problem));
         warnings.extend(
             block
                 .warnings
@@ -81,8 +87,19 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
             count += 1;
             let sentences = placed.proved.iter().cloned();
             proved.extend(sentences.map(|(line, sentence)| Problem::new(sentence).at(place(line))));
-            let PlacedQuestion { mut question, has_own_id, line, option_lines, language, .. } =
-                placed;
+            let PlacedQuestion {
+                mut question,
+                has_own_id,
+                own_option_ids,
+                line,
+                option_lines,
+                language,
+                ..
+            } = placed;
+            let written = WrittenIds {
+                question: has_own_id.then(|| question.id.clone()),
+                options: own_option_ids,
+            };
             // The review tells questions apart by their ids alone.
             if has_own_id {
                 mistakes
@@ -99,6 +116,7 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
             for (choice, line) in question.choices().into_iter().zip(option_lines) {
                 read.places.insert(format!("{}/{}", question.id, choice.id), place(line));
             }
+            read.written_ids.insert(question.id.clone(), written);
             items.push(question);
         }
         read.places.insert(id.clone(), place(0));
@@ -113,6 +131,9 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
 /// The quiz of a block that is in no lesson.
 pub fn alone(id: &str, text: &str, lang: Lang) -> Result<Quiz<String>, Mistake> {
     let block = fencelab_quiz::read(text, lang).map_err(|mut mistakes| mistakes.remove(0))?;
+    if let Some(mistake) = block.unproved().into_iter().next() {
+        return Err(mistake);
+    }
     let mut items = Vec::new();
     for PlacedQuestion { mut question, language, .. } in block.questions {
         complete(&mut question, &language);
@@ -159,12 +180,9 @@ fn relative_link(question: &Question<String>) -> Option<Problem> {
 }
 
 impl BlockQuizzes {
-    /// Adds them to the quizzes of `lesson.toml`. Returns their places.
-    pub fn add_to(
-        self,
-        quizzes: &mut BTreeMap<String, Quiz>,
-    ) -> Result<BTreeMap<String, String>, Problem> {
-        for quiz in self.quizzes {
+    /// Moves them to the quizzes of `lesson.toml`.
+    pub fn add_to(&mut self, quizzes: &mut BTreeMap<String, Quiz>) -> Result<(), Problem> {
+        for quiz in self.quizzes.drain(..) {
             let is_taken =
                 |id: &&String| quizzes.values().any(|other| ids(other).any(|own| own == *id));
             if let Some(id) = ids(&quiz).find(is_taken) {
@@ -172,7 +190,7 @@ impl BlockQuizzes {
             }
             quizzes.insert(quiz.id.clone(), quiz);
         }
-        Ok(self.places)
+        Ok(())
     }
 }
 
@@ -182,7 +200,11 @@ impl BlockQuizzes<String> {
             .quizzes
             .into_iter()
             .map(|Quiz { id, items }| Quiz { id, items: items.iter().map(&mut convert).collect() });
-        BlockQuizzes { quizzes: quizzes.collect(), places: self.places }
+        BlockQuizzes {
+            quizzes: quizzes.collect(),
+            places: self.places,
+            written_ids: self.written_ids,
+        }
     }
 
     /// The place of the first quiz or question that the other language doesn't have alike.

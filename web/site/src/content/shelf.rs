@@ -85,9 +85,14 @@ pub fn read(lessons: &Path, root: &Root) -> Result<Option<Shelf>, Problem> {
     Ok(Some(Shelf { start: Words { zh, en }, sections }))
 }
 
-/// Checks that every timeline in the folder is on the shelf.
+/// Checks that every timeline in the folder is on the shelf. A folder that's borrowed from the course isn't checked, since
+/// it grows with each release.
 fn is_complete(root: &Root, section: &SectionFile) -> Result<(), Problem> {
-    for name in root.list(&root.join(&section.folder))?.iter().map(|it| name_of(it)) {
+    let folder = root.join(&section.folder);
+    if !folder.is_dir() {
+        return Ok(());
+    }
+    for name in root.list(&folder)?.iter().map(|it| name_of(it)) {
         let file = format!("{}/{name}", section.folder);
         if name.ends_with(".tl") && !section.items.iter().any(|item| item.file == file) {
             return Err(Problem::new(bilingual!(

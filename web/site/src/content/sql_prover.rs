@@ -17,7 +17,7 @@ pub struct Scripts;
 impl SqlProver for Scripts {
     fn try_orders(&self, proof: &Proof) -> Result<TriedScript, Flaw> {
         let Some(mut settings) = Settings::default().with_one_fault(&proof.faults) else {
-            return Err(Flaw::unreadable(
+            return Err(Flaw::untried(
                 Spot::Field("faults".to_owned()),
                 bilingual!(
                     zh: "SQL脚本的faults只能是\"crash\"和\"reply-lost\"",
@@ -34,7 +34,7 @@ impl SqlProver for Scripts {
 
         let slip = report.hints.iter().find(|hint| is_slip(hint)).map(|hint| {
             let message = Words::of(|lang| wording::hint(hint, report.lock, lang));
-            Flaw::unreadable(Spot::Line(hint.line().unwrap_or(1)), message)
+            Flaw::untried(Spot::Line(hint.line().unwrap_or(1)), message)
         });
         Ok(TriedScript { verdict: verdict(&report), slip })
     }
@@ -53,9 +53,8 @@ impl SqlProver for Scripts {
 
 /// A script's mistakes, each in its own line.
 fn flaw(mistake: &Mistake) -> Flaw {
-    let one = |own: &Mistake| {
-        Flaw::unreadable(Spot::Line(own.line), Words::of(|lang| with_help(own, lang)))
-    };
+    let one =
+        |own: &Mistake| Flaw::untried(Spot::Line(own.line), Words::of(|lang| with_help(own, lang)));
     Flaw { later: mistake.all().skip(1).map(one).collect(), ..one(mistake) }
 }
 

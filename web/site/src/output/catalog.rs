@@ -17,7 +17,7 @@ use crate::{
         body::body,
         check_sql,
         course::{self, Position},
-        embed, guide,
+        embed, fingerprints, guide,
         indexes::{self, Index},
         island_data, lab, level_pages, lists, note, notices,
         package::{Attempts, Medium},
@@ -304,6 +304,11 @@ impl<'a> Lister<'a> {
         frame.position = position;
         let own_path = path.to_owned();
         self.framed(frame, move || {
+            let fingerprints = if lesson.is_front() {
+                fingerprints::of_book(book)
+            } else {
+                fingerprints::of_lesson(lesson, book)
+            };
             Ok(html! {
                 @if position.is_some() { (course::bar(Some(lesson), book, lang)) }
                 (body(lesson, book, Medium::Site, lang)?)
@@ -311,6 +316,7 @@ impl<'a> Lister<'a> {
                 @if book.guide.is_some() { (guide::invitation(&own_path, lang)) }
                 (level_pages::of_question(&own_path, book, lang))
                 @if !lesson.is_front() { (course::way_on(lesson, book, lang)) }
+                (fingerprints)
             })
         });
         self.data(lesson, path);
@@ -383,6 +389,7 @@ impl<'a> Lister<'a> {
                     let medium = Medium::Package { home: address.as_deref() };
                     let body = html! {
                         (body(lesson, book, medium, lang)?)
+                        (fingerprints::of_lesson(lesson, book))
                         div hidden data-attempts=(attempts.as_text()) {}
                     };
                     scorm::package(lesson, book, &frame.document(body, site), bundle, lang)
@@ -401,7 +408,9 @@ impl<'a> Lister<'a> {
         }
         if let Some(class) = &book.class {
             let frame = self.frame("teach/slides/", "slides", self.about(class));
-            self.framed(frame, move || slides(class, book, lang));
+            self.framed(frame, move || {
+                Ok(html! { (slides(class, book, lang)?) (fingerprints::of_lesson(class, book)) })
+            });
             self.data(class, "teach/slides/");
         }
         if let Some(variants) = &book.variants {

@@ -3,7 +3,7 @@
 use crate::{
     content::{book::Book, embed::Embed, lesson::Lesson, level::Filed},
     problem::Problem,
-    render::{connections, island, island_data, package::Attempts, steps},
+    render::{connections, fingerprints, island, island_data, package::Attempts, steps},
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_diagram::controls::Setup;
@@ -32,10 +32,14 @@ pub fn part(
             island::figure(FigureProps::new(&lesson.id, name, text, setup, lang))?
         }
         Embed::Case(figure) => case(lesson, figure, lang)?,
-        Embed::Question(item) => island::question(lesson, item, book, lang)?,
+        Embed::Question(item) => html! {
+            (island::question(lesson, item, book, lang)?)
+            (fingerprints::of_lesson(lesson, book))
+        },
         Embed::Quiz(quiz) => html! {
             (island::quiz_alone(&folder, lesson, quiz, book, lang)?)
             (island_data::spare_beside(quiz, lesson, &folder))
+            (fingerprints::of_lesson(lesson, book))
             @if lesson.is_self_test { div hidden data-attempts=(Attempts::First.as_text()) {} }
         },
     };

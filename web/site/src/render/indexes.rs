@@ -2,7 +2,7 @@
 
 use crate::{
     content::book::Book,
-    render::{comparison, glossary, guide, lesson_list, lists, search, syntax},
+    render::{comparison, fingerprints, glossary, guide, lesson_list, lists, search, syntax},
 };
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
@@ -49,7 +49,9 @@ pub fn all(book: &Book, lang: Lang) -> Vec<Index<'_>> {
     );
     let mut all = Vec::new();
     if book.front().is_none() {
-        all.push(list("", lists::about(lang), move || lesson_list::list(book, lang)));
+        all.push(list("", lists::about(lang), move || {
+            html! { (lesson_list::list(book, lang)) (fingerprints::of_book(book)) }
+        }));
     }
     if !book.notes.is_empty() {
         let about = if book.guide.is_some() { guide::about(lang) } else { field };

@@ -8,7 +8,7 @@ use crate::{
         topic::{self, Topic},
     },
     problem::Problem,
-    render::{feedback, island},
+    render::{feedback, fingerprints, island},
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{
@@ -55,6 +55,7 @@ pub fn body(book: &Book, lang: Lang) -> Result<Markup, Problem> {
                 zh: "进度只保存在这个浏览器里。换设备时，可以存成文件再导入。",
                 en: "Your progress is only in this browser. To move it to another one, save it to a file."))
         }
+        (fingerprints::of_book(book))
         div data-progress=(DAYS_MAX) data-self-tests=(self_tests.join(" ")) {}
         p {
             a href="cards.tsv" download=(format!("fencelab-{}.tsv", lang.as_tag())) {

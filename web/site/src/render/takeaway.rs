@@ -6,7 +6,7 @@ use crate::{
         level::{self, Filed, LevelKind},
         takeaway::Takeaway,
     },
-    render::course,
+    render::{course, fingerprints},
 };
 use fencelab::{pick, wording::Lang};
 use maud::{Markup, html};
@@ -29,6 +29,7 @@ pub fn body(takeaway: &Takeaway, book: &Book, lang: Lang) -> Markup {
     html! {
         (course::bar(None, book, lang))
         h1 { (about(lang).0) }
+        (fingerprints::of_book(book))
         div data-takeaway data-levels=(all_levels.join(" "))
             data-challenge=[first_challenge(book, lang).map(Filed::id)] data-src=(CHALLENGE_FILE) {
             figure.takeaway {

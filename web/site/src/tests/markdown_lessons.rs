@@ -106,7 +106,7 @@ fn the_first_lesson_builds_in_both_languages_at_once() {
     assert_eq!(problems_of(lessons("template-told", &files)), "");
     let site = built(&lessons("template", &files));
     assert_links_work(&site);
-    for name in ["late", "quiz-1", "01-first-q1", "01-first-q2"] {
+    for name in ["late", "quiz-1", "predict", "break"] {
         assert!(site.contains_key(&format!("zh/embed/01-first/{name}/index.html")), "{name}");
     }
 }

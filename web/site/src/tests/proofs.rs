@@ -2,7 +2,10 @@
 
 use super::{put, scratch};
 use crate::content::book::{Author, Book};
-use fencelab_lesson::Words;
+use fencelab_lesson::{
+    Words,
+    question::{Kind, Question},
+};
 use serde::Deserialize;
 use std::{collections::BTreeMap, fs};
 
@@ -26,10 +29,34 @@ struct Row {
     limit: String,
     proved: Option<String>,
     refused: Option<String>,
+    stops_build: bool,
 }
 
-/// The last thing that was proved, or why the claim is refused.
-type Said = Result<Words, Words>;
+/// What comes of a claim.
+#[derive(PartialEq, Debug)]
+struct Outcome {
+    /// The last thing that was proved, or why the check fails.
+    said: Result<Words, Words>,
+    /// Whether readers get a picture of the claim, and what they get of its fix. `None` if the build stops.
+    published: Option<(bool, ShownFix)>,
+}
+
+#[derive(PartialEq, Debug)]
+enum ShownFix {
+    Nothing,
+    WithoutPicture,
+    WithPicture,
+}
+
+fn published<Text>(question: &Question<Text>) -> Option<(bool, ShownFix)> {
+    let Kind::Claim(claim) = &question.kind else { return None };
+    let fix = match &claim.fix {
+        None => ShownFix::Nothing,
+        Some(fix) if fix.picture.is_none() => ShownFix::WithoutPicture,
+        Some(_) => ShownFix::WithPicture,
+    };
+    Some((claim.picture.is_some(), fix))
+}
 
 fn changed(text: &str, changes: &[[String; 2]]) -> String {
     changes.iter().fold(text.to_owned(), |text, [piece, by]| {
@@ -38,7 +65,7 @@ fn changed(text: &str, changes: &[[String; 2]]) -> String {
     })
 }
 
-fn in_a_block(row: &Row, proof: &str, fix: Option<&str>) -> Said {
+fn in_a_block(row: &Row, proof: &str, fix: Option<&str>) -> Outcome {
     let flag = |is_set, word| if is_set { word } else { "" };
     let language = |text: &str| if text.contains("worker") { "program" } else { "timeline" };
     let property = row.property.as_ref().map(|name| format!("property={name}")).unwrap_or_default();
@@ -57,12 +84,20 @@ fn in_a_block(row: &Row, proof: &str, fix: Option<&str>) -> Said {
             flag(row.fix_short_pauses, "short-pauses"),
         );
     }
-    let mut quiz = fencelab_quiz::read(&block, fencelab::wording::Lang::En)
-        .map_err(|mut mistakes| mistakes.remove(0).message)?;
-    Ok(quiz.questions.remove(0).proved.pop().expect("a claim").1)
+    let mut placed = match fencelab_quiz::read(&block, fencelab::wording::Lang::En) {
+        Ok(mut quiz) => quiz.questions.remove(0),
+        Err(mut mistakes) => {
+            return Outcome { said: Err(mistakes.remove(0).message), published: None };
+        }
+    };
+    let said = match placed.unproved.first() {
+        Some(mistake) => Err(mistake.message.clone()),
+        None => Ok(placed.proved.pop().expect("a claim").1),
+    };
+    Outcome { said, published: published(&placed.question) }
 }
 
-fn in_toml(row: &Row, proof: &str, fix: Option<&str>) -> Said {
+fn in_toml(row: &Row, proof: &str, fix: Option<&str>) -> Outcome {
     let property =
         row.property.as_ref().map(|name| format!("property = '{name}'")).unwrap_or_default();
     let mut lesson = format!(
@@ -94,8 +129,26 @@ fn in_toml(row: &Row, proof: &str, fix: Option<&str>) -> Said {
     fs::remove_dir_all(folder).expect("removed");
 
     let (.., files) = book.lessons[0].claims_of_toml().next().expect("a claim");
-    let mut proved = files.prove().map_err(|refusal| refusal.flaw.message)?;
-    Ok(proved.sentences.pop().expect("a sentence"))
+    let mut checked = files.prove();
+    let said = match checked.refusals.first() {
+        Some(refusal) => Err(refusal.flaw.message.clone()),
+        None => Ok(checked.sentences.pop().expect("a sentence")),
+    };
+    let stops_build = checked.refusals.iter().any(|refusal| refusal.flaw.kind.stops_build());
+    let question = book.lessons[0].items().next().filter(|_| !stops_build);
+    Outcome { said, published: question.and_then(published) }
+}
+
+/// Readers see a promise kept only where that's proved.
+fn is_published_rightly(row: &Row, has_fix: bool, Outcome { said, published }: &Outcome) -> bool {
+    let Some((has_picture, fix)) = published else { return row.stops_build };
+    let is_honest = match said {
+        Ok(_) => *has_picture && has_fix == (*fix == ShownFix::WithPicture),
+        Err(why) if why.en.contains("this fix isn't enough") => *fix == ShownFix::Nothing,
+        Err(_) if has_fix => *fix != ShownFix::WithPicture,
+        Err(_) => row.key == "no" || !has_picture,
+    };
+    is_honest && !row.stops_build
 }
 
 #[test]
@@ -110,8 +163,13 @@ fn a_claim_gets_the_same_verdict_in_both_syntaxes() {
         let proof = in_lines(&proof);
         let fix = fix.as_deref().map(in_lines);
 
-        let said = in_a_block(row, &proof, fix.as_deref());
-        assert_eq!(said, in_toml(row, &proof, fix.as_deref()), "{name}");
+        let outcome = in_a_block(row, &proof, fix.as_deref());
+        assert_eq!(outcome, in_toml(row, &proof, fix.as_deref()), "{name}");
+        if !is_published_rightly(row, fix.is_some(), &outcome) {
+            wrong.push(format!("{name}: readers get {:?}", outcome.published));
+        }
+
+        let said = outcome.said;
         let (words, expected) = match &said {
             Ok(words) => (words, &row.proved),
             Err(words) => (words, &row.refused),

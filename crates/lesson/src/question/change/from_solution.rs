@@ -26,28 +26,25 @@ use fencelab::{
     wording::Lang,
 };
 
-/// Why two timelines and a goal make no exercise.
+/// What's wrong with the exercise that two timelines and a goal make.
 pub enum SolutionFlaw {
     /// The start meets the goal.
     ThereAlready,
     /// The solution doesn't meet these goals, which are in words.
     Unmet(Vec<Words>),
-    /// The grader would refuse the solution, with this reason.
+    /// The solution meets the goal only in its own order. This says what another one leads to.
+    FailsInAnotherOrder(Words),
+    /// The grader would refuse the solution for another reason.
     Refused(Words),
     /// Not every order of the solution could be tried.
     TooLarge,
 }
 
 impl Change {
-    /// The exercise in which `start` has to be changed until it meets `goal`, which is `expect` lines.
-    ///
-    /// # Errors
-    /// Unless the start misses the goal, and the solution would count as right.
-    pub fn from_solution(start: &str, goal: &str, solution: &str) -> Result<Self, SolutionFlaw> {
-        if holds(start, goal) == Ok(true) {
-            return Err(SolutionFlaw::ThereAlready);
-        }
-
+    /// The exercise in which `start` has to be changed until it meets `goal`, which is `expect` lines. It has a flaw unless
+    /// the start misses the goal, and the solution would count as right.
+    #[must_use]
+    pub fn from_solution(start: &str, goal: &str, solution: &str) -> (Self, Option<SolutionFlaw>) {
         let claims = final_claims(start, goal);
         let story = Story::of_text(start);
         let kind = if claims.iter().any(asks_for_harm) {
@@ -65,9 +62,9 @@ impl Change {
             ..Self::default()
         };
         change.keep = lines_to_keep(&change.in_lang(Lang::En), &story, &claims);
-        change.check_solution(&claims)?;
+        let flaw = change.check_solution(&claims).err();
         let controls = explored(&change, derived(start, solution), TYPED_STATES_MAX);
-        Ok(Self { controls, ..change })
+        (Self { controls, ..change }, flaw)
     }
 
     /// Whether the goal is about every order, and not only about one run.
@@ -77,6 +74,10 @@ impl Change {
     }
 
     fn check_solution(&self, claims: &[FinalClaim]) -> Result<(), SolutionFlaw> {
+        if holds(&self.timeline, &self.goal) == Ok(true) {
+            return Err(SolutionFlaw::ThereAlready);
+        }
+
         let [zh, en] =
             [Lang::Zh, Lang::En].map(|lang| self.in_lang(lang).grade(&self.solution, lang));
         if !en.is_met() {
@@ -86,7 +87,10 @@ impl Change {
         }
         if let Some((zh, en)) = zh.objection.zip(en.objection) {
             let reason = Words { zh: zh.message(Lang::Zh), en: en.message(Lang::En) };
-            return Err(SolutionFlaw::Refused(reason));
+            return Err(match en {
+                Objection::Unproved(_) => SolutionFlaw::FailsInAnotherOrder(reason),
+                _ => SolutionFlaw::Refused(reason),
+            });
         }
 
         if self.is_about_every_order()
@@ -103,9 +107,11 @@ impl Change {
         match unproved(&self.solution, claims, Explorer::new(options)) {
             None => Ok(()),
             Some(Unproved::Stopped(..)) => Err(SolutionFlaw::TooLarge),
-            Some(Unproved::Happens(harm)) => Err(SolutionFlaw::Refused(Words::of(|lang| {
-                Objection::in_another_order(harm, lang).message(lang)
-            }))),
+            Some(Unproved::Happens(harm)) => {
+                Err(SolutionFlaw::FailsInAnotherOrder(Words::of(|lang| {
+                    Objection::in_another_order(harm, lang).message(lang)
+                })))
+            }
         }
     }
 }

@@ -271,7 +271,8 @@ impl QuestionFile {
         if let Some(fix) = self.fix.take() {
             fix.add_to(&mut claim, &mut files, &language, folder)?;
         }
-        add_pictures(&mut claim, &files);
+        // The check reports what isn't proved.
+        files.prove().illustrate(&mut claim, Words::alike);
         Ok((claim, files))
     }
 
@@ -307,20 +308,5 @@ impl QuestionFile {
             steps: self.steps.take().unwrap_or_default(),
             hint: self.hint.take().unwrap_or_default(),
         }
-    }
-}
-
-/// Where a claim or its fix names no figure, its proof supplies one. The check reports a proof that is refused.
-fn add_pictures(claim: &mut Claim, files: &ClaimFiles) {
-    let fix = claim.fix.as_deref_mut().filter(|fix| fix.figure.is_none());
-    if claim.figure.is_some() && fix.is_none() {
-        return;
-    }
-    let Ok(proved) = files.prove() else { return };
-    if claim.figure.is_none() {
-        claim.picture = proved.picture.as_deref().map(Words::alike);
-    }
-    if let Some(fix) = fix {
-        fix.picture = proved.picture_of_fix.as_deref().map(Words::alike);
     }
 }

@@ -4,7 +4,7 @@ use crate::{
     content::{folder::Folder, memo::Memo, spot, sql_prover::Scripts},
     problem::Problem,
 };
-use fencelab_quiz::proof::{ClaimProofs, Part, Proof, ProvedClaim, Prover, Refusal, Spot};
+use fencelab_quiz::proof::{CheckedClaim, ClaimProofs, Part, Proof, Prover, Refusal, Spot};
 use std::path::{Path, PathBuf};
 
 /// What only the build has of a claim.
@@ -29,8 +29,8 @@ pub fn read_proof(folder: &Folder<'_>, file: &str) -> Result<Proof, Problem> {
 }
 
 impl ClaimFiles {
-    pub fn prove(&self) -> Result<ProvedClaim, Refusal> {
-        static PROVED: Memo<Result<ProvedClaim, Refusal>> = Memo::new();
+    pub fn prove(&self) -> CheckedClaim {
+        static PROVED: Memo<CheckedClaim> = Memo::new();
         PROVED.get(&self.proofs, || Prover::with_sql(&Scripts).prove(&self.proofs))
     }
 
@@ -54,7 +54,7 @@ impl ClaimFiles {
                 Spot::Field(name) => spot::of(lesson, &format!("{question}/{table}{name}")),
                 Spot::Whole => spot::of(lesson, &format!("{question}/{table}{field}")),
             };
-            Problem::new(message).at(place)
+            Problem::new(message).unproved_if(!flaw.kind.stops_build()).at(place)
         };
         let later = flaw.later.into_iter().map(|later| placed(later.spot, later.message));
         placed(flaw.spot, flaw.message).followed_by(later)

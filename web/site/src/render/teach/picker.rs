@@ -129,7 +129,7 @@ fn questions(lesson: &Lesson, number: usize, lang: Lang) -> Vec<Offer> {
     let quizzes = lesson.prose(lang).shown("quiz").filter_map(|id| lesson.quizzes.get(id));
     let mut offers = Vec::new();
     for (place, item) in (1..).zip(quizzes.flat_map(|quiz| &quiz.items)) {
-        let path = format!("{}/{}", lesson.id, item.id);
+        let path = format!("{}/{}", lesson.id, lesson.question_name(item));
         let kind = say!(lang, zh: "题{number}.{place}", en: "Question {number}.{place}");
         let is_scored = item.is_scored();
         offers.push(Offer::new(path, &kind, &opening(item, lang), is_scored, lang));

@@ -171,7 +171,11 @@ fn fixed(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>, answer
     html! {
         <>
             { claim::patch(props, claim, fix) }
-            <div class="fl-alive">{ Source::of_fix(fix).and_then(|own| own.view(props, &name, &promise)) }</div>
+            if let Some(picture) = Source::of_fix(fix) {
+                <div class="fl-alive">{ picture.view(props, &name, &promise) }</div>
+            } else {
+                <p>{ props.words().unproved_promise }{ with_code(&fix.promise) }</p>
+            }
             if !fix.limit.is_empty() { <p>{ props.words().limit }{ props.text(&fix.limit) }</p> }
             if let Some(href) = href {
                 <p class="fl-read-why"><a {href}>{ props.words().tested_code }</a></p>

@@ -45,6 +45,7 @@ fencelab_lesson::texts! {
         in_general = { zh: "一般的做法：", en: "In general: " },
         for_other_code = { zh: "别的代码要注意：", en: "For other code: " },
         you_chose = { zh: "你选的是", en: "You said " },
+        unproved_promise = { zh: "未经证明：", en: "Not proved: " },
         limit = { zh: "局限：", en: "Its limit: " },
         tested_code = { zh: "查看测试过的代码", en: "Get the tested code" },
         choose_change = { zh: "选一种做法。目前：", en: "Choose one. So far:" },
