@@ -10,6 +10,7 @@ mod timeline;
 use crate::{
     Answer, UNREADABLE,
     explore::{self, Assumptions},
+    files,
     message::{Message, Severity},
     sql::{
         Checker,
@@ -52,13 +53,17 @@ fn all(
     }
 
     for input in &inputs {
-        let Input { path, kind, text } = input;
+        let Input { path, kind, text, guess } = input;
         if server.is_some_and(Server::is_interrupted) {
             let why =
                 say!(lang, zh: "没有检查：被中断了", en: "not checked, since it was interrupted");
             log.add(Message::new(Severity::Error, why).in_file(path));
             log.finish(input, explore::STOPPED);
             continue;
+        }
+        if let Some(encoding) = guess {
+            let says = files::about_guess(encoding, lang);
+            log.warn(Message::new(Severity::Warning, says).in_file(path));
         }
         let status = match kind {
             Kind::Timeline | Kind::Program => timeline::check(input, assumptions.explorer(), log),

@@ -154,7 +154,7 @@ pub fn file(
     (policies, as_json): (bool, bool),
     lang: Lang,
 ) -> Answer {
-    let text = match files::read(file, lang) {
+    let text = match crate::read_text(file, lang) {
         Ok(text) => text,
         Err(error) => return Answer::failure(error),
     };

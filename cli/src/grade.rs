@@ -117,7 +117,7 @@ fn read_exercise(
             .map_err(|error| refuse(error.message.in_lang(lang).to_owned()))?;
         Exercise::Question(Box::new(item))
     } else {
-        let text = files::read(path, lang)?;
+        let text = crate::read_text(path, lang)?;
         of_file(path, text, keep, assumptions, lang).map_err(refuse)?
     };
     if exercise.is_already_solved(lang) {

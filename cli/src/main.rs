@@ -359,9 +359,18 @@ fn main() -> ExitCode {
     }
 }
 
+/// Reads the one file that a command is about, and says on standard error if its encoding is a guess.
+fn read_text(file: &Path, lang: Lang) -> Result<String, String> {
+    let read = files::read(file, lang).map_err(|why| files::about(file, &why, lang))?;
+    if let Some(encoding) = read.guess {
+        Output::from(files::about(file, &files::about_guess(encoding, lang), lang)).eprint();
+    }
+    Ok(read.text)
+}
+
 /// Reads a timeline or a program. If it has an error, the answer says so.
 fn read(file: &Path, lang: Lang, json: bool) -> Result<Document, Answer> {
-    let text = files::read(file, lang).map_err(Answer::failure)?;
+    let text = read_text(file, lang).map_err(Answer::failure)?;
     sql::refuse(file, &text, lang).map_err(Answer::failure)?;
     parse(file, &text, lang, json)
 }

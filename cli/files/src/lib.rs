@@ -1,7 +1,6 @@
 //! Reads input files, and writes output files atomically.
 
-use fencelab::{pick, printable::visible, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
-use fencelab_decode::DecodeError;
+use fencelab::{pick, printable::visible, say, timeline::limits::TEXT_BYTES_MAX, wording::Lang};
 use same_file::Handle;
 #[cfg(unix)]
 use std::os::unix::fs::{MetadataExt, fchown};
@@ -11,20 +10,31 @@ use std::{
     path::{Path, PathBuf},
 };
 
+/// What a file says.
+pub struct FileText {
+    /// Has the byte order mark of a UTF-8 file.
+    pub text: String,
+    /// The encoding that it was read in, if it isn't Unicode. The user has to be told, since that may be wrong.
+    pub guess: Option<&'static str>,
+}
+
 /// The text of a file, or of standard input for `-`.
 ///
 /// # Errors
-/// Names the file and says why it can't be opened, that it's too long, or where it can't be decoded.
-pub fn read(file: &Path, lang: Lang) -> Result<String, String> {
-    read_or_reason(file, lang).map_err(|why| about(file, &why, lang))
+/// Says why it can't be opened, that it's too long, or where it can't be decoded. The caller names the file.
+pub fn read(file: &Path, lang: Lang) -> Result<FileText, String> {
+    let bytes = bytes_or_reason(file, lang)?;
+    let decoded = fencelab_decode::decode(&bytes);
+    let guess = decoded.guess();
+    let text = decoded.undamaged().map_err(|error| error.message(lang))?;
+    Ok(FileText { text: with_mark_of(&bytes, text), guess })
 }
 
-/// As [`read`], for a caller that names the file itself.
-///
-/// # Errors
-/// Only the reason.
-pub fn read_or_reason(file: &Path, lang: Lang) -> Result<String, String> {
-    text(&bytes_or_reason(file, lang)?, fencelab_decode::text, lang)
+/// Tells the user which encoding a file was read in.
+pub fn about_guess(encoding: &str, lang: Lang) -> String {
+    say!(lang,
+        zh: "文件不是Unicode编码，已按{encoding}读取。如果出现乱码，请把它存成UTF-8编码",
+        en: "the file isn't Unicode, and was read as {encoding}; if its text comes out garbled, save it as UTF-8")
 }
 
 /// The bytes of a file, or of standard input for `-`.
@@ -55,18 +65,15 @@ fn bytes_or_reason(file: &Path, lang: Lang) -> Result<Vec<u8>, String> {
 /// # Errors
 /// Names the file and its likely encoding.
 pub fn unicode_text(file: &Path, bytes: &[u8], lang: Lang) -> Result<String, String> {
-    text(bytes, fencelab_decode::unicode_text, lang).map_err(|why| about(file, &why, lang))
+    let text = fencelab_decode::unicode_text(bytes);
+    let text = text.map_err(|error| about(file, &error.message(lang), lang))?;
+    Ok(with_mark_of(bytes, text))
 }
 
-fn text(
-    bytes: &[u8],
-    decode: fn(&[u8]) -> Result<String, DecodeError>,
-    lang: Lang,
-) -> Result<String, String> {
-    let text = decode(bytes).map_err(|error| error.message(lang))?;
-    // Spans in JSON count the bytes of a UTF-8 file, with its byte order mark.
+/// Spans in JSON count the bytes of a UTF-8 file, with its byte order mark.
+fn with_mark_of(bytes: &[u8], text: String) -> String {
     let mark = "\u{feff}";
-    Ok(if bytes.starts_with(mark.as_bytes()) { [mark, &text].concat() } else { text })
+    if bytes.starts_with(mark.as_bytes()) { format!("{mark}{text}") } else { text }
 }
 
 /// Reads one byte more than a timeline may have, to find out whether it's too long.

@@ -29,6 +29,8 @@ pub struct Class {
     pub roster: Option<Roster>,
     /// What isn't graded.
     pub set_aside: SetAside,
+    /// Whether a list or a zip has names that aren't Unicode.
+    pub has_guessed_names: bool,
 }
 
 impl Class {
@@ -53,6 +55,7 @@ pub fn class(
     detector: &dyn AnswerDetector,
     lang: Lang,
 ) -> Result<Class, String> {
+    let has_guessed_names = downloads.iter().any(Download::has_guessed_names);
     let (submissions, set_aside) = match &roster {
         Some(roster) => roster.assign(downloads, detector, lang)?,
         None => {
@@ -65,5 +68,5 @@ pub fn class(
             (submissions, SetAside { unread, ..SetAside::default() })
         }
     };
-    Ok(Class { submissions, roster, set_aside })
+    Ok(Class { submissions, roster, set_aside, has_guessed_names })
 }

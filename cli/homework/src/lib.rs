@@ -25,6 +25,7 @@ use assign::roster::Roster;
 use extract::{Extractor, answer_flag::AnswerFlag};
 use fencelab::wording::Lang;
 use fencelab_files as files;
+use read::guesses::Guesses;
 use report::{grade_table, gradebook::Gradebook, summary};
 use std::path::{Path, PathBuf};
 
@@ -51,10 +52,22 @@ pub struct Options<'o> {
 /// # Errors
 /// Names the file that can't be read or written, and says why.
 pub fn grade(exercise: &Exercise, options: &Options, lang: Lang) -> Result<Report, String> {
-    let gradebook =
-        options.gradebook.map(|path| Gradebook::read(path, options.gradebook_column, lang));
+    let mut guesses = Guesses::default();
+    // A wrong guess may be why a heading or a name wasn't found.
+    run_stages(exercise, options, &mut guesses, lang).map_err(|why| why + &guesses.sentence(lang))
+}
+
+fn run_stages(
+    exercise: &Exercise,
+    options: &Options,
+    guesses: &mut Guesses,
+    lang: Lang,
+) -> Result<Report, String> {
+    let gradebook = options
+        .gradebook
+        .map(|path| Gradebook::read(path, options.gradebook_column, guesses, lang));
     let gradebook = gradebook.transpose()?;
-    let roster = options.roster.map(|path| Roster::read(path, lang)).transpose()?;
+    let roster = options.roster.map(|path| Roster::read(path, guesses, lang)).transpose()?;
     let extractor = Extractor {
         starter: exercise.starter(),
         flag: AnswerFlag::new(options.answer_names),
@@ -68,6 +81,9 @@ pub fn grade(exercise: &Exercise, options: &Options, lang: Lang) -> Result<Repor
 
     let downloads =
         read::downloads(options.submissions, &|file| is_instructors(file, &own_files), lang)?;
+    for download in &downloads {
+        download.add_guesses(guesses, lang);
+    }
     let class = assign::class(downloads, roster, &extractor, lang)?;
 
     // A file that wasn't read may be why `--answer` or the gradebook matches nothing.
@@ -78,7 +94,7 @@ pub fn grade(exercise: &Exercise, options: &Options, lang: Lang) -> Result<Repor
     let gradebook = gradebook.transpose().map_err(with_cause)?;
 
     let grades = judge::grades(&answers, exercise, lang);
-    report::write(&grades, options.output, gradebook, lang)
+    report::write(&grades, options.output, gradebook, guesses, lang)
 }
 
 /// Whether a file among the submissions is one of the instructor's own, or a table of grades.

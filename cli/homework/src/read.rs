@@ -7,6 +7,7 @@ pub mod content;
 mod docx;
 mod folder;
 pub mod grading_sheet;
+pub mod guesses;
 pub mod headings;
 pub mod html;
 pub mod layout;
@@ -14,10 +15,12 @@ pub mod link;
 pub mod table;
 pub mod upload;
 pub mod workbook;
+mod zip_names;
 
 use content::Content;
 use fencelab::{say, wording::Lang};
 use fencelab_files as files;
+use guesses::Guesses;
 use std::{
     fs::File,
     io::{self, BufReader},
@@ -44,6 +47,27 @@ pub enum Payload {
 }
 
 impl Download {
+    pub fn add_guesses(&self, guesses: &mut Guesses, lang: Lang) {
+        match &self.payload {
+            Payload::File(content) => guesses.add_file(&self.path, content.guess()),
+            Payload::Folder(uploads) | Payload::Zip(uploads) => {
+                guesses.add_uploads(&self.path, uploads, lang)
+            }
+            Payload::Link { .. } | Payload::Unopened(_) => {}
+        }
+    }
+
+    /// Whether it may name students in a guessed encoding: in a list, or in a zip's names.
+    pub fn has_guessed_names(&self) -> bool {
+        match &self.payload {
+            Payload::File(content) => content.guess().is_some(),
+            Payload::Folder(uploads) | Payload::Zip(uploads) => {
+                uploads.iter().any(|upload| upload.name_guess.is_some())
+            }
+            Payload::Link { .. } | Payload::Unopened(_) => false,
+        }
+    }
+
     /// The name without the folders above it.
     pub fn name(&self) -> String {
         self.path.file_name().unwrap_or_default().to_string_lossy().into_owned()

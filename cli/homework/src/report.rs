@@ -6,12 +6,16 @@ pub mod grade_table;
 pub mod gradebook;
 mod places;
 pub mod save;
+mod spelling;
 mod stamp;
 pub mod summary;
 mod ungraded_files;
 mod unstamped;
 
-use crate::judge::{Grades, grade::GradeKind};
+use crate::{
+    judge::{Grades, grade::GradeKind},
+    read::guesses::Guesses,
+};
 use fencelab::wording::Lang;
 use grade_table::GradeRow;
 use gradebook::Gradebook;
@@ -34,6 +38,7 @@ pub fn write(
     Grades { answers, choices }: &Grades,
     output: Option<&Path>,
     gradebook: Option<Gradebook>,
+    guesses: &mut Guesses,
     lang: Lang,
 ) -> Result<Report, String> {
     let class = answers.class;
@@ -41,13 +46,14 @@ pub fn write(
     let mut rows: Vec<GradeRow> =
         graded.map(|(submission, choice)| GradeRow::new(submission, choice)).collect();
     let old_table = match output {
-        Some(path) => save::with_corrections(path, &mut rows, class, lang)?,
+        Some(path) => save::with_corrections(path, &mut rows, class, guesses, lang)?,
         None => OldTable::default(),
     };
 
     let students = class.students();
     let kinds: Vec<GradeKind> = choices.iter().map(|choice| choice.grade.kind()).collect();
     let mut summary = summary::counts(&students, &kinds, &rows, lang);
+    summary += &guesses.sentence(lang);
     summary +=
         &answer_advice::sentences(&class.submissions, choices, &answers.extractor.flag, lang);
     summary += &ungraded_files::sentence(&class.submissions, choices, answers.extractor);

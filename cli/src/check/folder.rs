@@ -54,7 +54,7 @@ pub fn candidates(folder: &Path, log: &mut Log) -> Vec<PathBuf> {
         if lessons.iter().any(|lessons| is_part_of(lessons, path)) {
             if kind.is_file() && files::extension(path) == "toml" {
                 // The check of the lessons reports a file that can't be read.
-                settings += &files::read(path, log.lang).unwrap_or_default();
+                settings.extend(files::read(path, log.lang).map(|read| read.text));
             }
         } else if kind.is_dir() && is_found_lessons(path) {
             lessons.push(path.to_owned());
@@ -105,7 +105,8 @@ pub fn is_named_lessons(folder: &Path) -> bool {
 /// The same for a folder that we came across. That takes more, since a blog may have `2024-trip/en.md` too.
 fn is_found_lessons(folder: &Path) -> bool {
     let has_blocks = |file: PathBuf| {
-        file.is_file() && files::read(&file, Lang::En).is_ok_and(|text| page::has_blocks(&text))
+        file.is_file()
+            && files::read(&file, Lang::En).is_ok_and(|read| page::has_blocks(&read.text))
     };
     lessons_in(folder).any(|lesson| {
         folder.join("levels").is_dir()

@@ -2,7 +2,7 @@
 
 use super::{folder, log::Log, page};
 use crate::{
-    files,
+    files::{self, FileText},
     message::{Message, Severity},
     sql,
 };
@@ -36,6 +36,8 @@ pub struct Input {
     pub kind: Kind,
     /// Empty for a level and for lessons, which read their own files.
     pub text: String,
+    /// The encoding of a file that isn't Unicode.
+    pub guess: Option<&'static str>,
 }
 
 /// Everything to check, in the order of the paths.
@@ -112,14 +114,14 @@ impl Input {
         if fencelab_site::is_level_file(file) {
             return Ok(Self::without_text(file, Kind::Level));
         }
-        Ok(Self::of_text(file, files::read_or_reason(file, log.lang)?))
+        Ok(Self::of_text(file, files::read(file, log.lang)?))
     }
 
     fn without_text(path: &Path, kind: Kind) -> Self {
-        Self { path: path.to_owned(), kind, text: String::new() }
+        Self { path: path.to_owned(), kind, text: String::new(), guess: None }
     }
 
-    fn of_text(file: &Path, text: String) -> Self {
+    fn of_text(file: &Path, FileText { text, guess }: FileText) -> Self {
         let kind = if page::is_page(file, &text) {
             Kind::Page
         } else if sql::is_sql(file, &text) {
@@ -129,7 +131,7 @@ impl Input {
         } else {
             Kind::Timeline
         };
-        Self { path: file.to_owned(), kind, text }
+        Self { path: file.to_owned(), kind, text, guess }
     }
 }
 
@@ -138,8 +140,8 @@ impl Found {
         if path.is_dir() {
             return Self::Ours(Input::without_text(path, Kind::Lessons));
         }
-        match files::read_or_reason(path, log.lang) {
-            Ok(text) if is_ours(path, &text) => Self::Ours(Input::of_text(path, text)),
+        match files::read(path, log.lang) {
+            Ok(read) if is_ours(path, &read.text) => Self::Ours(Input::of_text(path, read)),
             Ok(_) => Self::Foreign,
             // A database dump or a huge changelog must not fail the check, but a damaged file of ours must.
             Err(_) if beginning(path).is_some_and(|text| !is_ours(path, &text)) => Self::Foreign,

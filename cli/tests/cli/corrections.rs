@@ -1,5 +1,6 @@
 //! Grading again keeps an instructor's corrections, also those in the tables of earlier releases.
 
+mod garbled;
 mod seeded;
 
 use crate::{

@@ -58,12 +58,18 @@ fn a_file_that_is_no_text_is_refused() {
 
 #[test]
 fn gbk_is_read_like_utf8_but_fmt_does_not_rewrite_a_guess() {
-    let bytes = b"lock L\n\xbc\xd7   acquire\n";
+    let bytes = b"lock L\n\xcd\xf5\xbd\xa8\xb9\xfa   acquire\n";
     let file = file(&folder("gbk"), "a.tl", bytes);
     assert_eq!(
-        fencelab(&["run", path(&file)], ""),
-        fencelab(&["run", "-"], "lock L\n甲 acquire\n")
+        fencelab(&["run", path(&file)], "").1,
+        fencelab(&["run", "-"], "lock L\n王建国 acquire\n").1
     );
+    for command in ["run", "check", "explore", "draw"] {
+        for lang in ["zh", "en"] {
+            let (_, out, err) = fencelab(&[command, path(&file), "--lang", lang], "");
+            assert!(err.matches("GBK").count() == 1 && !out.contains("GBK"), "{command}: {err}");
+        }
+    }
 
     let (code, _, err) = fencelab(&["fmt", path(&file)], "");
     assert!(code == Some(2) && err.contains("line 2 is not UTF-8, but probably GBK"), "{err}");

@@ -15,10 +15,11 @@ pub struct Decoded {
 }
 
 impl Decoded {
-    /// Whether the encoding is a legacy code page, such as GBK. The same bytes are valid in several of those.
+    /// The encoding's name, if it's a legacy code page such as GBK. The same bytes are valid in several of those.
     #[must_use]
-    pub fn is_guess(&self) -> bool {
-        ![UTF_8, UTF_16LE, UTF_16BE].contains(&self.encoding)
+    pub fn guess(&self) -> Option<&'static str> {
+        let is_unicode = [UTF_8, UTF_16LE, UTF_16BE].contains(&self.encoding);
+        (!is_unicode).then(|| self.encoding.name())
     }
 
     /// The text, if it's whole.
@@ -46,17 +47,9 @@ impl Decoded {
 pub fn decode(bytes: &[u8]) -> Decoded {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, true);
-    let detected = detector.guess(Some(region(bytes)), Utf8Detection::Allow);
+    let detected = detector.guess(None, Utf8Detection::Allow);
     let (text, encoding, is_damaged) = detected.decode(bytes);
     Decoded { text: text.into_owned(), encoding, is_damaged }
-}
-
-/// The detector's hint, as a top-level domain. No fixed hint fits short texts: with `cn`, the `ül` of Müller becomes a
-/// Chinese character, and with any other, many Chinese names become Korean, Cyrillic or Latin.
-fn region(bytes: &[u8]) -> &'static [u8] {
-    // Both bytes of a common Chinese character are this high, while an accented letter mostly stands alone.
-    let has_high_pair = bytes.windows(2).any(|pair| pair.iter().all(|byte| *byte >= 0xa1));
-    if has_high_pair { b"cn" } else { b"de" }
 }
 
 /// The text in any encoding.
@@ -74,7 +67,7 @@ pub fn text(bytes: &[u8]) -> Result<String, DecodeError> {
 /// As [`text`], and for any other encoding.
 pub fn unicode_text(bytes: &[u8]) -> Result<String, DecodeError> {
     let decoded = decode(bytes);
-    if decoded.is_guess() && !decoded.text.contains('\0') {
+    if decoded.guess().is_some() && !decoded.text.contains('\0') {
         let valid = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
         let line = LineIndex::new(valid).line_at(valid.len());
         return Err(DecodeError::Guessed { line, encoding: decoded.encoding });
@@ -140,7 +133,7 @@ impl DecodeError {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use encoding_rs::{GBK, WINDOWS_1252};
+    use encoding_rs::{BIG5, GBK, WINDOWS_1252};
 
     fn utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
         text.encode_utf16().flat_map(bytes).collect()
@@ -159,21 +152,24 @@ mod tests {
     }
 
     #[test]
-    fn short_chinese_and_western_texts_are_told_apart() {
-        for (encoding, texts) in [
-            (GBK, ["张三", "2026001-李四.txt", "# 先上报\n", "甲 acquire", "1,王伟\n2,刘芳\n"]),
-            (WINDOWS_1252, ["Müller", "# café\n", "write “a”\n", "# don’t\n", "1,José García\n"]),
+    fn a_class_list_of_three_names_is_read() {
+        for (encoding, names) in [
+            (WINDOWS_1252, ["Ana Núñez", "Luis García", "María López"]),
+            (WINDOWS_1252, ["Jürgen Müller", "Zoë Weiß", "João Gonçalves"]),
+            (GBK, ["王建国", "李秀英", "张晓明"]),
+            (BIG5, ["陳怡君", "林志明", "黃雅婷"]),
         ] {
-            for written in texts {
-                assert_eq!(text(&encoding.encode(written).0).as_deref(), Ok(written));
-            }
+            let list = format!("Name\r\n{}\r\n", names.join("\r\n"));
+            let decoded = decode(&encoding.encode(&list).0);
+            assert_eq!(decoded.guess(), Some(encoding.name()));
+            assert_eq!(decoded.text, list);
         }
     }
 
     #[test]
     fn an_error_names_its_line_and_its_cause_in_both_languages() {
         let table: [(&[u8], usize, &str); 7] = [
-            (b"lock L\r\n\xbc\xd7 acquire", 2, "GBK"),
+            (b"lock L\r\n# \xcf\xc8\xc9\xcf\xb1\xa8", 2, "GBK"),
             (&utf16("lock L", u16::to_be_bytes), 1, "BOM"),
             (&utf16("é acquire", u16::to_le_bytes), 1, "BOM"),
             (b"\xff\xfe\0\0A\0\0\0", 1, "UTF-32"),

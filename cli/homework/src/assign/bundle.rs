@@ -88,7 +88,7 @@ impl Bundle {
             let list = read_list(Table::parse(text), content.stamp_encoding, detector, lang);
             return Ok(Self::List(list));
         }
-        Ok(Self::Single(Item::of_file(Upload { path: vec![name], content }, true)))
+        Ok(Self::Single(Item::of_file(Upload::new(vec![name], content), true)))
     }
 }
 
@@ -125,7 +125,7 @@ fn workbook_list(
         }
     };
 
-    let mut list = read_list(sheet.table, sheet.stamp_encoding, detector, lang);
+    let mut list = read_list(sheet.table, content.stamp_encoding, detector, lang);
     if sheet.is_html {
         for item in list.iter_mut().flat_map(|response| &mut response.submission.items) {
             item.content.layout = Layout::reflowed(item.content.as_text().unwrap_or_default());

@@ -22,12 +22,15 @@ use super::{
     student::{IdSource, Student},
     submission::Submission,
 };
-use crate::read::Download;
+use crate::read::{Download, guesses::Guesses};
 use class_list::Member;
 use directory::Directory;
 use fencelab::{say, wording::Lang};
 use ownership::{Delivery, Signature};
-use std::{collections::BTreeMap, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
 
 /// Work that isn't graded.
 #[derive(Default)]
@@ -42,6 +45,8 @@ pub struct SetAside {
     pub repeaters: Vec<String>,
     /// The files and rows with a student's id and an unknown name.
     pub other_names: Vec<OtherName>,
+    /// The checksums of the work that matches no student: of each file or row, and of each folder.
+    pub checksums: BTreeSet<u32>,
 }
 
 pub struct OtherName {
@@ -59,8 +64,8 @@ pub struct Roster {
 impl Roster {
     /// # Errors
     /// Names the file, and says why it's no class list.
-    pub fn read(path: &Path, lang: Lang) -> Result<Self, String> {
-        let members = class_list::read(path, lang)?;
+    pub fn read(path: &Path, guesses: &mut Guesses, lang: Lang) -> Result<Self, String> {
+        let members = class_list::read(path, guesses, lang)?;
         Ok(Self { directory: Directory::new(&members), members })
     }
 
@@ -88,7 +93,7 @@ impl Roster {
 
         let mut by_member: Vec<Vec<Delivery>> = self.members.iter().map(|_| Vec::new()).collect();
         let mut refusals = BTreeMap::new();
-        let mut set_aside = SetAside::default();
+        let mut set_aside = SetAside { checksums: unowned_checksums(&all), ..SetAside::default() };
         for delivery in all {
             match &delivery.owner {
                 Owner::One(member) => by_member[*member].push(delivery),
@@ -180,6 +185,20 @@ fn is_same_attempt(one: &Delivery, other: &Delivery) -> bool {
 
 fn checksum<'d>(deliveries: impl IntoIterator<Item = &'d Delivery>) -> u32 {
     item::checksum(deliveries.into_iter().flat_map(|delivery| &delivery.items))
+}
+
+/// Nothing says which files are one student's, so each level of their paths counts.
+fn unowned_checksums(deliveries: &[Delivery]) -> BTreeSet<u32> {
+    let mut groups: BTreeMap<&str, Vec<&Delivery>> = BTreeMap::new();
+    for delivery in deliveries.iter().filter(|own| own.owner == Owner::Nobody && own.has_content())
+    {
+        let place = delivery.place.as_str();
+        let folders = place.match_indices('/').map(|(end, _)| &place[..end]);
+        for path in folders.chain([place]) {
+            groups.entry(path).or_default().push(delivery);
+        }
+    }
+    groups.into_values().map(checksum).collect()
 }
 
 /// A file that wasn't read may have the work of each student who seems absent.

@@ -3,14 +3,11 @@
 use super::{
     content::Content,
     upload::{self, Upload},
+    zip_names::CodePage,
 };
-use encoding_rs::{GBK, UTF_8};
 use fencelab::{say, wording::Lang};
-use std::{
-    borrow::Cow,
-    io::{Cursor, Read, Seek},
-};
-use zip::{ZipArchive, read::ZipFile};
+use std::io::{Cursor, Read, Seek};
+use zip::ZipArchive;
 
 /// How many zips may be around a file, the download included.
 const DEPTH_MAX: usize = 4;
@@ -135,10 +132,12 @@ fn uploads<R: Read + Seek>(
     lang: Lang,
     unpack: &mut Unpack,
 ) -> Result<Vec<Upload>, String> {
+    let code_page = CodePage::of(archive);
     let mut all = Vec::new();
     for index in 0..archive.len() {
         let entry = archive.by_index(index).map_err(|_| damaged_message(lang))?;
-        let name = name_of(&entry);
+        let (name, name_guess) = code_page.name_of(&entry);
+        let first = all.len();
         let parts = name.split(['/', '\\']).filter(|part| !["", ".", ".."].contains(part));
         let has_junk = parts.clone().any(upload::is_junk);
         let mut path = folder.to_vec();
@@ -152,7 +151,7 @@ fn uploads<R: Read + Seek>(
         } else if !upload::is_zip(&name) {
             let content = Content::read(&name, entry.take(size + 1), lang)
                 .map_err(|_| damaged_message(lang))?;
-            all.push(Upload { path, content });
+            all.push(Upload::new(path, content));
         } else if let Err(why) =
             Used::default().add(Used { entries: 0, bytes: size }, STUDENT, lang)
         {
@@ -162,18 +161,11 @@ fn uploads<R: Read + Seek>(
             entry.take(size + 1).read_to_end(&mut bytes).map_err(|_| damaged_message(lang))?;
             all.extend(unpack(&path, bytes)?);
         }
+        for upload in &mut all[first..] {
+            upload.name_guess = upload.name_guess.or(name_guess);
+        }
     }
     Ok(all)
-}
-
-/// Many archivers don't say that a name is UTF-8, and Chinese Windows writes GBK. Any other name is in the zip format's
-/// own encoding, code page 437, which the detector doesn't know.
-fn name_of<R: Read>(entry: &ZipFile<R>) -> String {
-    let name = fencelab_decode::decode(entry.name_raw());
-    if [UTF_8, GBK].contains(&name.encoding) && !name.is_damaged {
-        return name.text;
-    }
-    entry.name().map_or(name.text, Cow::into_owned)
 }
 
 fn damaged_message(lang: Lang) -> String {

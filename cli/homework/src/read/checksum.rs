@@ -20,13 +20,16 @@ pub struct StampEncoding {
 impl StampEncoding {
     /// `None` for Unicode.
     pub fn of(bytes: &[u8], decoded: &Decoded) -> Option<Self> {
-        if !decoded.is_guess() {
-            return None;
-        }
+        decoded.guess()?;
         let has_high_pair = bytes.windows(2).any(|pair| pair.iter().all(|byte| *byte >= 0xa1));
         let is_valid = GB18030.decode_without_bom_handling_and_without_replacement(bytes).is_some();
         let stamped = if has_high_pair && is_valid { GB18030 } else { WINDOWS_1252 };
         Some(Self { stamped, detected: decoded.encoding })
+    }
+
+    /// The name of the encoding that the file is really read in.
+    pub fn guess(self) -> &'static str {
+        self.detected.name()
     }
 
     /// The text that the checksum of these bytes covers.

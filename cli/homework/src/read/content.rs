@@ -129,7 +129,7 @@ impl Content {
             en: "A .{extension} file isn't read as one student's answer. If it's a list of the class's answers, name it by itself in the command.");
         // The stamps in existing tables cover only this much of the file.
         let content = Self::new(Body::Document(why), &bytes[..bytes.len().min(TEXT_BYTES_MAX + 1)]);
-        Self { workbook: Some(bytes), ..content }
+        Self { stamp_encoding: workbook::stamp_encoding(&bytes), workbook: Some(bytes), ..content }
     }
 
     fn of_docx(bytes: &[u8], lang: Lang) -> Self {
@@ -164,6 +164,11 @@ impl Content {
             Body::Text(text) => Some(text),
             Body::Document(_) | Body::Attachment(_) => None,
         }
+    }
+
+    /// The encoding of a file that isn't Unicode.
+    pub fn guess(&self) -> Option<&'static str> {
+        self.stamp_encoding.map(StampEncoding::guess)
     }
 
     pub fn is_document(&self) -> bool {

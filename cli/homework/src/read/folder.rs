@@ -73,7 +73,7 @@ impl Walk<'_> {
                 Err(error) => Err(unreadable(error)),
             },
         };
-        self.uploads.push(Upload { path, content: content.unwrap_or_else(Content::unreadable) });
+        self.uploads.push(Upload::new(path, content.unwrap_or_else(Content::unreadable)));
         Ok(())
     }
 

@@ -13,16 +13,22 @@ pub struct Upload {
     /// The folders and zips that it's in, and then its name. A folder has an empty name at the end.
     pub path: Vec<String>,
     pub content: Content,
+    /// The encoding of a name in its path that a zip didn't have in UTF-8.
+    pub name_guess: Option<&'static str>,
 }
 
 impl Upload {
+    pub fn new(path: Vec<String>, content: Content) -> Self {
+        Self { path, content, name_guess: None }
+    }
+
     /// Stands for a folder, so that a student without files still gets a row.
     pub fn folder(path: &[String]) -> Self {
-        Self { path: [path, &[String::new()]].concat(), content: Content::text("") }
+        Self::new([path, &[String::new()]].concat(), Content::text(""))
     }
 
     pub fn unreadable(path: Vec<String>, why: String) -> Self {
-        Self { path, content: Content::unreadable(why) }
+        Self::new(path, Content::unreadable(why))
     }
 
     /// Empty for a folder.

@@ -55,21 +55,22 @@ pub fn read(bytes: &[u8], lang: Lang) -> Result<Vec<Worksheet>, String> {
     if bytes.starts_with(b"%PDF") {
         return Err(no_workbook(lang));
     }
-    let decoded = fencelab_decode::decode(bytes);
-    let stamp_encoding = StampEncoding::of(bytes, &decoded);
-    let text = decoded.undamaged().map_err(|error| error.message(lang))?;
+    let text = fencelab_decode::text(bytes).map_err(|error| error.message(lang))?;
     let text = with_unix_line_ends(&text);
-    let mut sheets = if html::is_html(&text) && text.contains("</") {
-        web_page::read(&text, lang)?
-    } else {
-        let table = Table::parse_within_limits(&text, lang)?;
-        vec![Worksheet { name: String::new(), table, is_html: false, stamp_encoding: None }]
-    };
-
-    for sheet in &mut sheets {
-        sheet.stamp_encoding = stamp_encoding;
+    if html::is_html(&text) && text.contains("</") {
+        return web_page::read(&text, lang);
     }
-    Ok(sheets)
+    let table = Table::parse_within_limits(&text, lang)?;
+    Ok(vec![Worksheet { name: String::new(), table, is_html: false }])
+}
+
+/// `None` unless the workbook is really a text, and not in Unicode.
+pub fn stamp_encoding(bytes: &[u8]) -> Option<StampEncoding> {
+    // Both binary formats have zero bytes, and a text in a code page has none.
+    if bytes.contains(&0) {
+        return None;
+    }
+    StampEncoding::of(bytes, &fencelab_decode::decode(bytes))
 }
 
 /// The one sheet that could be meant, or `None` if there's none.

@@ -1,7 +1,7 @@
 //! Carries an instructor's corrections of `result` and `score` over to the new table. A correction
 //! belongs to the work that it was made for, whatever we say about that work today.
 
-use super::{grade_table::GradeRow, places, stamp::Stamp, unstamped};
+use super::{grade_table::GradeRow, places, spelling, stamp::Stamp, unstamped};
 use crate::{
     assign::{
         Class,
@@ -63,19 +63,22 @@ const WITHOUT_STAMP: &[IsSameWork] = &[
 
 /// Writes the old rows' corrections into the new ones.
 pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class) -> Corrections {
-    let mut old_rows = with_todays_checksums(saved_rows, &class.submissions);
+    let respelt_rows = spelling::as_today(saved_rows, rows);
+    let mut old_rows = with_todays_checksums(&respelt_rows, &class.submissions);
     give_todays_names(&mut old_rows, rows, class.roster.is_some());
     let old_rows = &old_rows;
     let old_index = RowIndex::new(old_rows);
     let new_index = RowIndex::new(rows);
     let old_download = OldDownload {
         had_no_work: old_rows.iter().all(has_no_work),
+        had_garbled_names: class.has_guessed_names
+            && spelling::were_garbled(&names_with_work(old_rows), &names_with_work(rows)),
         last_graded_row: places::last_graded_row(old_rows, &class.submissions),
     };
 
     let mut corrections = Corrections::default();
     let mut corrected = BTreeSet::new();
-    for (old, saved) in old_rows.iter().zip(saved_rows) {
+    for ((old, respelt), saved) in old_rows.iter().zip(&respelt_rows).zip(saved_rows) {
         let stamp = Stamp::parse(&old.stamp);
         let given = stamp.map_or_else(|| unstamped::grade(old), |stamp| stamp.kind);
         let Some(correction) = Correction::of(old, given) else {
@@ -91,22 +94,28 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
             class.roster.is_none() && rows[*place].who == old.who && rows[*place].id != old.id
         });
         let reassigned = student.into_iter().chain(same_who).find(|place| {
-            rows[*place].checksum() != old.checksum()
-                && is_reassigned(saved, &rows[*place], &class.submissions[*place], &old_download)
+            let new = &rows[*place];
+            new.checksum() != old.checksum()
+                && (was_missed_by_name(saved, respelt, new, &old_download)
+                    || is_reassigned(respelt, new, &class.submissions[*place], &old_download))
         });
         let place =
             reassigned.or_else(|| place_of(old, (old_rows, &old_index), (rows, &new_index)));
         let Some(place) = place else {
-            // Work in a file that wasn't read isn't gone. With its old stamp, the next run finds it again.
-            let may_be_unread = stamp.is_some() && !class.set_aside.unread.is_empty();
+            // Work isn't gone if its file wasn't read, or its name matches nobody now. With its old stamp, the
+            // next run finds it again.
+            let may_be_there = stamp.is_some_and(|stamp| {
+                !class.set_aside.unread.is_empty()
+                    || class.set_aside.checksums.contains(&stamp.checksum)
+            });
             match student {
-                Some(place) if may_be_unread && class.submissions[place].items.is_empty() => {
+                Some(place) if may_be_there && class.submissions[place].items.is_empty() => {
                     rows[place].result.clone_from(&old.result);
                     rows[place].stamp.clone_from(&old.stamp);
                     correction.score.clone_into(&mut rows[place].score);
                     corrections.keep(&rows[place], &[]);
                 }
-                None if may_be_unread && class.roster.is_none() => {
+                None if may_be_there && class.roster.is_none() => {
                     corrections.waiting.push(old.clone());
                     corrections.keep(old, &[]);
                 }
@@ -135,7 +144,7 @@ pub fn carry_over(saved_rows: &[GradeRow], rows: &mut [GradeRow], class: &Class)
         if reassigned.is_some() || stamp.is_some() && has_other_score {
             corrections.regraded.push(row.who.clone());
         }
-        if places::changed_names(saved, old) > 0 {
+        if places::changed_names(respelt, old) > 0 {
             corrections.renamed.push((saved.who.clone(), row.who.clone()));
         }
 
@@ -283,7 +292,27 @@ fn place_of_student(old: &GradeRow, rows: &[GradeRow], index: &RowIndex) -> Opti
 /// What the old table shows of the download that it was made from.
 struct OldDownload {
     had_no_work: bool,
+    /// Today's download has names that earlier releases garbled, and the old table has no work under such a name.
+    had_garbled_names: bool,
     last_graded_row: u32,
+}
+
+fn names_with_work(rows: &[GradeRow]) -> BTreeSet<&str> {
+    rows.iter().filter(|row| !has_no_work(row)).map(|row| &*row.who).collect()
+}
+
+/// Whether no work was found for a student only because their name was garbled, in the roster or in the download.
+fn was_missed_by_name(
+    saved: &GradeRow,
+    respelt: &GradeRow,
+    new: &GradeRow,
+    old_download: &OldDownload,
+) -> bool {
+    let was_garbled_in_roster = saved.name != respelt.name;
+    let was_garbled_in_download = old_download.had_garbled_names && !new.who.is_ascii();
+    // An id would have matched anyway, so such work is new.
+    let has_id = !new.id.is_empty() && new.who.contains(&new.id);
+    has_no_work(saved) && !has_id && (was_garbled_in_roster || was_garbled_in_download)
 }
 
 /// Whether a student has other work than in their old row only because we now read the same files better.

@@ -79,11 +79,15 @@ pub struct SavedTable {
     pub rows: Vec<GradeRow>,
     /// Whether it has cells in columns that aren't ours.
     pub has_other_cells: bool,
+    /// The encoding, if a spreadsheet hasn't saved it in Unicode.
+    pub guess: Option<&'static str>,
 }
 
 /// `None` if the file is no table of grades.
 pub fn read(path: &Path) -> Option<SavedTable> {
-    let text = with_unix_line_ends(&fencelab_decode::text(&fs::read(path).ok()?).ok()?);
+    let decoded = fencelab_decode::decode(&fs::read(path).ok()?);
+    let guess = decoded.guess();
+    let text = with_unix_line_ends(&decoded.undamaged().ok()?);
     let records = Table::parse(&text).records;
     let (header, records) = records.split_first()?;
     // Tables of release aae5069 have only three columns.
@@ -91,7 +95,7 @@ pub fn read(path: &Path) -> Option<SavedTable> {
         return None;
     }
     let places = HEADER.map(|name| header.cells.iter().position(|heading| heading == name));
-    let mut saved = SavedTable { rows: Vec::new(), has_other_cells: false };
+    let mut saved = SavedTable { rows: Vec::new(), has_other_cells: false, guess };
     for record in records {
         let cells = record.split_at(header.delimiter);
         let mut row = GradeRow::of(

@@ -14,6 +14,7 @@ use crate::{
     listing::first_few,
     read::{
         grading_sheet::GradingSheet,
+        guesses::Guesses,
         table::{self, Table, parse_number},
     },
 };
@@ -43,7 +44,12 @@ impl Gradebook {
     ///
     /// # Errors
     /// Names the file, and says why it can't be filled in.
-    pub fn read(path: &Path, title: Option<&str>, lang: Lang) -> Result<Self, String> {
+    pub fn read(
+        path: &Path,
+        title: Option<&str>,
+        guesses: &mut Guesses,
+        lang: Lang,
+    ) -> Result<Self, String> {
         let refuse = |why: String| files::about(path, &why, lang);
         if OTHER_FORMATS.contains(&&*files::extension(path)) {
             return Err(refuse(say!(lang,
@@ -51,7 +57,9 @@ impl Gradebook {
                 en: "--gradebook needs the CSV file that the platform exports")));
         }
         let bytes = fs::read(path).map_err(|error| refuse(files::reason(&error, lang)))?;
-        let text = fencelab_decode::text(&bytes).map_err(|error| refuse(error.message(lang)))?;
+        let decoded = fencelab_decode::decode(&bytes);
+        guesses.add_file(path, decoded.guess());
+        let text = decoded.undamaged().map_err(|error| refuse(error.message(lang)))?;
         let table = Table::parse(text.trim_start_matches(BYTE_ORDER_MARK));
         let sheet = GradingSheet::new(&table, title, lang).map_err(refuse)?;
         let has_mark = bytes.starts_with(BYTE_ORDER_MARK.as_bytes());

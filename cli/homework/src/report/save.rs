@@ -4,7 +4,11 @@ use super::{
     corrections::{self, Corrections},
     grade_table::{self, GradeRow, SavedTable},
 };
-use crate::{assign::Class, listing::first_few, read::table::parse_number};
+use crate::{
+    assign::Class,
+    listing::first_few,
+    read::{guesses::Guesses, table::parse_number},
+};
 use fencelab::{say, wording::Lang};
 use fencelab_files as files;
 use std::{collections::BTreeSet, fs, path::Path};
@@ -45,11 +49,13 @@ pub fn with_corrections(
     path: &Path,
     rows: &mut [GradeRow],
     class: &Class,
+    guesses: &mut Guesses,
     lang: Lang,
 ) -> Result<OldTable, String> {
     let mut about_old = OldTable::default();
     let mut saved_rows = rows.to_vec();
     if let Some(old) = path.is_file().then(|| grade_table::read(path)).flatten() {
+        guesses.add_file(path, old.guess);
         about_old.corrections = corrections::carry_over(&old.rows, rows, class);
         saved_rows = [rows, &about_old.corrections.waiting[..]].concat();
         about_old.said = about_corrections(&about_old.corrections, lang);

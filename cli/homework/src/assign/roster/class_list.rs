@@ -13,6 +13,8 @@ use crate::{
     },
     assign::student::{IdSource, Student},
     read::{
+        checksum::StampEncoding,
+        guesses::Guesses,
         headings::{self, IDS, has_any, is_first_name, is_name_part},
         table::{self, Record},
         workbook::{self, Worksheet},
@@ -62,10 +64,11 @@ impl Member {
 
 /// # Errors
 /// Names the file, and says why it's no class list.
-pub fn read(path: &Path, lang: Lang) -> Result<Vec<Member>, String> {
+pub fn read(path: &Path, guesses: &mut Guesses, lang: Lang) -> Result<Vec<Member>, String> {
     let refuse = |why: String| files::about(path, &why, lang);
     let bytes = File::open(path).and_then(workbook::load);
     let bytes = bytes.map_err(|error| refuse(files::reason(&error, lang)))?;
+    guesses.add_file(path, workbook::stamp_encoding(&bytes).map(StampEncoding::guess));
 
     let mut sheets = workbook::read(&bytes, lang).map_err(refuse)?;
     sheets.retain(|sheet| !sheet.table.records.is_empty());

@@ -1,9 +1,6 @@
 //! Turns a workbook's cells into tables, whichever format they come from.
 
-use crate::read::{
-    checksum::StampEncoding,
-    table::{self, CELLS_MAX, Table},
-};
+use crate::read::table::{self, CELLS_MAX, Table};
 use fencelab::{say, wording::Lang};
 
 /// For the file, and for what it unpacks to.
@@ -15,8 +12,6 @@ pub struct Worksheet {
     pub name: String,
     pub table: Table,
     pub is_html: bool,
-    /// Set if the workbook is really a text, and not in Unicode.
-    pub stamp_encoding: Option<StampEncoding>,
 }
 
 /// Collects cells, and keeps all sheets together within the limits.
@@ -59,7 +54,7 @@ impl Grid {
             return Err(table::too_many_cells(lang));
         }
         let table = Table::of_rows(std::mem::take(&mut self.rows));
-        self.sheets.push(Worksheet { name, table, is_html: false, stamp_encoding: None });
+        self.sheets.push(Worksheet { name, table, is_html: false });
         self.width = 0;
         Ok(())
     }

@@ -34,7 +34,7 @@ pub fn read(page: &str, lang: Lang) -> Result<Vec<Worksheet>, String> {
             en: "This file is really a web page or XML, and has no HTML table. Open it in Excel, and save it as .xlsx or CSV."));
     }
     let table = table::Table::of_rows(reader.grid.rows);
-    Ok(vec![Worksheet { name: String::new(), table, is_html: true, stamp_encoding: None }])
+    Ok(vec![Worksheet { name: String::new(), table, is_html: true }])
 }
 
 #[derive(Default)]
