@@ -98,6 +98,9 @@ impl<'s> Checker<'s> {
             Ok(report) => Checked::Report(Box::new(report)),
             Err(NoReport::Mistake(mistake)) => Checked::Mistake(mistake),
             Err(NoReport::Server(error)) => Checked::Refusal(server.refusal(&error, lang)),
+            Err(NoReport::Unconfined(exposure)) => {
+                Checked::Refusal(server.unconfined(&exposure, lang))
+            }
         }
     }
 

@@ -17,7 +17,7 @@ use std::{
 /// A quicker check shows no progress.
 const QUIET_TIME: Duration = Duration::from_secs(1);
 
-/// A warning names at most this many databases.
+/// A message names at most this many databases.
 const NAMES_MAX: usize = 5;
 
 /// Each address that `--on` takes has one of these, unless it's in Go's form.
@@ -29,13 +29,16 @@ const ADDRESS_WORDS: [&str; 8] =
 pub struct Flags {
     /// Run SQL scripts on this PostgreSQL, MySQL or MariaDB, in a database that is made for them and dropped:
     /// postgresql://user@localhost/postgres or mysql://root@127.0.0.1:3306. They run as a temporary account, or as
-    /// the user if it can't create one. Use a test server. Your application's DATABASE_URL, a JDBC URL and
+    /// a user who can change nothing else. Use a test server. Your application's DATABASE_URL, a JDBC URL and
     /// 'host=… port=…' work too. The password can be in PGPASSWORD, ~/.pgpass or MYSQL_PWD
     #[arg(long, value_name = "URL")]
     on: Option<String>,
     /// With --on, try every order with up to this many pauses [default: 2]
     #[arg(long, value_name = "N", requires = "on", value_parser = clap::value_parser!(u8).range(1..=100))]
     pauses: Option<u8>,
+    /// With --on, run a script even if the server can't keep it away from other databases
+    #[arg(long, requires = "on")]
+    unconfined: bool,
     /// Fail if an SQL script can deadlock, even if a retry puts that right. Only --on can try deadlocks
     #[arg(long, value_name = "WHAT", value_parser = ["deadlock"])]
     deny: Option<String>,
@@ -46,7 +49,7 @@ impl Flags {
         self.deny.is_some()
     }
 
-    /// The names of those that were given. `--pauses` comes only with `--on`.
+    /// The names of those that were given. `--pauses` and `--unconfined` come only with `--on`.
     pub fn given(&self) -> impl Iterator<Item = &'static str> {
         let flags = [("--on", self.on.is_some()), ("--deny", self.deny.is_some())];
         flags.into_iter().filter_map(|(flag, is_given)| is_given.then_some(flag))
@@ -75,6 +78,7 @@ impl Flags {
         Ok(Some(Server {
             connector,
             pauses,
+            runs_unconfined: self.unconfined,
             is_interrupted,
             warning: Once::new(),
             has_partial_revokes: AtomicBool::new(false),
@@ -85,6 +89,7 @@ impl Flags {
 pub struct Server {
     connector: Arc<dyn Connector>,
     pauses: u8,
+    runs_unconfined: bool,
     is_interrupted: Arc<AtomicBool>,
     /// One warning about the user's rights is enough for all files.
     warning: Once,
@@ -99,17 +104,19 @@ impl Server {
     /// In a terminal, a bar shows how far it is.
     pub fn check(&self, text: &str, assumptions: Settings, lang: Lang) -> Outcome {
         let is_interrupted = Arc::clone(&self.is_interrupted);
-        let settings = ServerSettings { assumptions, pauses: self.pauses, is_interrupted };
+        let settings = ServerSettings {
+            assumptions,
+            pauses: self.pauses,
+            runs_unconfined: self.runs_unconfined,
+            is_interrupted,
+        };
         let exercise = Exercise::read_in(Some(self.connector.dialect()), text);
         let start = Instant::now();
         let mut bar = None;
         let outcome =
             server::check(&self.connector, &exercise, &settings, &mut |notice| match notice {
                 Notice::PartialRevokes => self.has_partial_revokes.store(true, Ordering::Relaxed),
-                Notice::Exposure(exposure) => {
-                    self.warning
-                        .call_once(|| eprintln!("fencelab: {}", self.exposure(&exposure, lang)));
-                }
+                Notice::Exposure(exposure) => self.warning.call_once(|| warn(&exposure, lang)),
                 Notice::Progress(progress) if start.elapsed() > QUIET_TIME => {
                     let bar = bar.get_or_insert_with(|| progress_bar(lang));
                     bar.set_length(progress.known_orders.into());
@@ -131,34 +138,36 @@ impl Server {
                 en: "This server has partial_revokes on, so % is no wildcard in a grant, and no grant covers just the checks' databases. Connect as an administrator who can create the script's temporary account, or use a test server without that option");
         }
         let rights = match self.connector.dialect() {
-            Dialect::Postgresql => "ALTER ROLE … CREATEDB",
-            Dialect::Mysql => "GRANT ALL ON `fencelab\\_%`.* TO …; GRANT PROCESS ON *.* TO …",
+            Dialect::Postgresql => "CREATE ROLE … LOGIN CREATEDB PASSWORD '…';",
+            Dialect::Mysql => {
+                "CREATE USER … IDENTIFIED BY '…'; GRANT ALL ON `fencelab\\_%`.* TO …; GRANT PROCESS ON *.* TO …;"
+            }
         };
         say!(lang,
-            zh: "请用一个只有这些权限的用户连接：{rights}",
-            en: "Connect as a user with just these rights: {rights}")
+            zh: "请新建一个只有这两项权限的用户，用它连接：{rights}",
+            en: "Connect as a new user with just these two rights: {rights}")
     }
 
-    /// What a script could reach, and how to prevent that.
-    fn exposure(&self, exposure: &Exposure, lang: Lang) -> String {
-        let advice = self.advice_on_rights(lang);
-        visible(&match exposure {
-            Exposure::OwnDatabases(names) => {
-                let names = first_names(names, lang);
+    /// Why a script hasn't run, how to make it safe, and how to run it anyway.
+    pub fn unconfined(&self, exposure: &Exposure, lang: Lang) -> String {
+        let address = self.connector.address();
+        let danger = danger(exposure, lang);
+        let advice = match exposure {
+            Exposure::OwnDatabases(_) => self.advice_on_rights(lang),
+            // A new user would have the same right.
+            Exposure::OpenDatabases(_) => say!(lang,
+                zh: "请收回这个权限，或者换一台没有这些数据库的测试服务器",
+                en: "Revoke that right, or use a test server without those databases"),
+            Exposure::SwitchedRole(_) => {
+                let advice = self.advice_on_rights(lang);
                 say!(lang,
-                    zh: "警告：脚本有权修改其他数据库：{names}。这个用户不能创建临时账号并授权，所以脚本以这个用户的身份运行。{advice}",
-                    en: "warning: the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account. {advice}")
+                    zh: "请改用pg_hba.conf允许所有用户凭密码登录的地址，通常是127.0.0.1。或者在pg_hba.conf里允许下面这个用户。\n{advice}",
+                    en: "Use an address at which pg_hba.conf admits every user with a password, usually 127.0.0.1. Or have it admit the following user.\n{advice}")
             }
-            Exposure::OpenDatabases(names) => {
-                let names = first_names(names, lang);
-                say!(lang,
-                    zh: "警告：脚本有权修改其他数据库：{names}。服务器把这个权限给了所有账号，或者登录时的init_connect要用到它，所以脚本的临时账号也有",
-                    en: "warning: the script has the right to change other databases: {names}. The server gives that right to every account, or its init_connect needs it for a login. So the script's temporary account has it too")
-            }
-            Exposure::SwitchedRole(why) => say!(lang,
-                zh: "警告：脚本的临时账号无法登录：{why}。所以改由你的连接切换到这个账号。这能防住误操作，但恶意脚本可以切换回来",
-                en: "warning: the script's temporary account can't log in: {why}. So your own connections switch to that account. That stops accidents, but a malicious script could switch back"),
-        })
+        };
+        say!(lang,
+            zh: "{address}没法把脚本限制在检查用的数据库里，所以脚本没有运行：{danger}。\n{advice}\n如果仍要运行，请加上--unconfined",
+            en: "{address} can't confine the script, so nothing of it has run: {danger}.\n{advice}\nTo run it anyway, add --unconfined")
     }
 
     /// Why a check couldn't begin, and the way out.
@@ -231,6 +240,32 @@ impl Server {
             zh: "fencelab: 这次检查的数据库或账号可能还留在{address}上。请这样删除：{statements}\n",
             en: "fencelab: this check's database or account may be left on {address}. To clean up: {statements}\n")
     }
+}
+
+fn warn(exposure: &Exposure, lang: Lang) {
+    let danger = danger(exposure, lang);
+    eprintln!("fencelab: {}", say!(lang, zh: "警告：{danger}", en: "warning: {danger}"));
+}
+
+/// What a script could reach, and why.
+fn danger(exposure: &Exposure, lang: Lang) -> String {
+    visible(&match exposure {
+        Exposure::OwnDatabases(names) => {
+            let names = first_names(names, lang);
+            say!(lang,
+                zh: "脚本有权修改其他数据库：{names}。这个用户不能创建临时账号并授权，所以脚本只能以这个用户的身份运行",
+                en: "the script has the right to change other databases: {names}. It runs as this user, who can't set up a temporary account")
+        }
+        Exposure::OpenDatabases(names) => {
+            let names = first_names(names, lang);
+            say!(lang,
+                zh: "脚本有权修改其他数据库：{names}。服务器把这个权限给了所有账号，或者登录时的init_connect要用到它，所以脚本的临时账号也有",
+                en: "the script has the right to change other databases: {names}. The server gives that right to every account, or its init_connect needs it for a login. So the script's temporary account has it too")
+        }
+        Exposure::SwitchedRole(why) => say!(lang,
+            zh: "脚本的临时账号无法登录：{why}。所以只能由你的连接切换到这个账号，而脚本可以切换回来",
+            en: "the script's temporary account can't log in: {why}. So your own connections have to switch to that account, and a script could switch back"),
+    })
 }
 
 /// `a, b, c, …`

@@ -2,7 +2,7 @@
 
 use super::{
     HOLDS, MYSQL, PASSWORD, POSTGRESQL, POSTGRESQL_SETUP, Shop, System,
-    cleans_up_after_a_mistake_and_ctrl_c, end, start,
+    cleans_up_after_a_mistake_and_ctrl_c, end, start, unconfined,
 };
 use fencelab_sql::Value;
 use fencelab_test_servers::{
@@ -100,7 +100,7 @@ fn mysql_confines_a_script() {
     );
     let (status, told) = end(shop.start(&shop.url("tester"), HOLDS, None));
     assert!(status == 2 && told.contains("partial_revokes") && !told.contains("GRANT"), "{told}");
-    assert_warning(&shop, &shop.url("root"), None);
+    assert_confined(&shop, &shop.url("root"));
 }
 
 #[test]
@@ -124,6 +124,7 @@ fn confines_a_script(server: &Server) -> Shop {
     let before = state(&shop, &MYSQL_STATE);
     let root = shop.url("root");
     let socket = format!("{root}?socket={}/socket", data(&shop.port).display());
+    let owner = unconfined(&shop.url("owner"));
 
     for url in [&root, &socket, &shop.url("manager")] {
         assert_refused(url, DELIMITER, BY_THE_TEXT);
@@ -135,23 +136,25 @@ fn confines_a_script(server: &Server) -> Shop {
         "CREATE PROCEDURE p() SET GLOBAL max_connections = 77; CALL p();",
     ] {
         assert_refused(&root, &script(setup), BY_THE_SERVER);
-        assert_refused(&shop.url("owner"), &script(setup), BY_THE_TEXT);
+        assert_refused(&owner, &script(setup), BY_THE_TEXT);
     }
     let after_trigger = script(
         "DELIMITER //\nCREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW IF 1 THEN DO 1; END IF; \
          DROP DATABASE shop //\nDELIMITER ;",
     );
     assert_refused(&root, &after_trigger, "End each definition with the delimiter");
-    assert_refused(&shop.url("owner"), &after_trigger, BY_THE_TEXT);
+    assert_refused(&owner, &after_trigger, BY_THE_TEXT);
     assert_dump_holds(&socket, MYSQL_DUMP);
     cleans_up_after_a_mistake_and_ctrl_c(&shop, &root);
     cleans_up_after_a_mistake_and_ctrl_c(&shop, &shop.url("manager"));
 
-    assert_refused(&shop.url("owner"), PREPARED, BY_THE_TEXT);
-    assert_warning(&shop, &shop.url("owner"), Some("other databases: shop. It runs as this user"));
-    assert_warning(&shop, &shop.url("tester"), None);
-    assert_warning(&shop, &root, None);
+    assert_refused(&owner, PREPARED, BY_THE_TEXT);
+    let told =
+        assert_needs_flag(&shop, &shop.url("owner"), "other databases: shop. It runs as this user");
+    assert_confined(&shop, &shop.url("tester"));
+    assert_confined(&shop, &root);
     assert_eq!(state(&shop, &MYSQL_STATE), before);
+    follow_advice(&shop, &told, "fresh@localhost");
     shop
 }
 
@@ -169,13 +172,12 @@ fn logs_in_under_an_audit(shop: &Shop) {
             None,
             &["DELETE FROM audit.login", &format!("SET GLOBAL init_connect = '{code}'")],
         );
-        assert_eq!(end(shop.start(&root, HOLDS, None)).0, 0, "{code}");
+        assert_needs_flag(shop, &root, "other databases: audit. The server gives");
         assert!(
             !shop.ask(None, &["SELECT 1 FROM audit.login WHERE who LIKE 'fencelab%'"]).is_empty()
         );
-        assert_eq!(end(start(&root, PREPARED, &[])).0, 2);
-        assert_warning(shop, &shop.url("manager"), Some("It runs as this user"));
-        shop.assert_nothing_is_left();
+        assert_eq!(end(start(&unconfined(&root), PREPARED, &[])).0, 2);
+        assert_needs_flag(shop, &shop.url("manager"), "It runs as this user");
     }
     shop.ask(None, &["SET GLOBAL init_connect = ''"]);
 }
@@ -200,7 +202,7 @@ fn postgresql_confines_a_script() {
 
     for login in ["postgres", &format!("manager:{PASSWORD}")] {
         let tcp = shop.url(login);
-        let switched = format!("{tcp}{socket}");
+        let switched = unconfined(&format!("{tcp}{socket}"));
         for url in [&tcp, &switched] {
             assert_refused(url, DO_BLOCK, BY_THE_TEXT);
             assert_refused(url, &only_block, BY_THE_SERVER);
@@ -208,19 +210,20 @@ fn postgresql_confines_a_script() {
         }
         assert_refused(&tcp, &switch_back, BY_THE_SERVER);
         assert_refused(&switched, &switch_back, BY_THE_TEXT);
-        assert_warning(&shop, &tcp, None);
-        assert_warning(&shop, &switched, Some("could switch back"));
+        assert_confined(&shop, &tcp);
+        assert_needs_flag(&shop, &format!("{tcp}{socket}"), "could switch back");
     }
     assert_dump_holds(&shop.url("postgres"), POSTGRESQL_DUMP);
-    assert_dump_holds(&(shop.url("postgres") + &socket), POSTGRESQL_DUMP);
+    assert_dump_holds(&unconfined(&(shop.url("postgres") + &socket)), POSTGRESQL_DUMP);
 
     let owner = shop.url(&format!("owner:{PASSWORD}"));
-    assert_refused(&owner, &only_block, BY_THE_TEXT);
-    assert_warning(&shop, &owner, Some("other databases: shop. It runs as this user"));
-    assert_warning(&shop, &shop.url_of_li(), None);
+    assert_refused(&unconfined(&owner), &only_block, BY_THE_TEXT);
+    let told = assert_needs_flag(&shop, &owner, "other databases: shop. It runs as this user");
+    assert_confined(&shop, &shop.url_of_li());
     let own_setting = script("DO $$ BEGIN ALTER ROLE li SET work_mem = 9000; END $$;");
     assert_refused(&shop.url_of_li(), &own_setting, BY_THE_TEXT);
     assert_eq!(state(&shop, &POSTGRESQL_STATE), before);
+    follow_advice(&shop, &told, "fresh");
 
     keeps_the_settings_of_the_user_and_the_database(&shop);
 }
@@ -274,11 +277,30 @@ fn assert_dump_holds(url: &str, dump: &str) {
 }
 
 #[track_caller]
-fn assert_warning(shop: &Shop, url: &str, expected: Option<&str>) {
+fn assert_confined(shop: &Shop, url: &str) {
     let (status, told) = end(shop.start(url, HOLDS, None));
-    assert_eq!(status, 0, "{url}\n{told}");
-    match expected {
-        Some(warning) => assert!(told.contains(warning), "{url}\n{told}"),
-        None => assert!(!told.contains("warning"), "{url}\n{told}"),
-    }
+    assert!(status == 0 && !told.contains("warning"), "{url}\n{told}");
+}
+
+/// A script is refused for this reason, and runs with the flag and a warning. Returns the refusal.
+#[track_caller]
+fn assert_needs_flag(shop: &Shop, url: &str, reason: &str) -> String {
+    // The answer would be a timeout if the setup ran.
+    let (status, refusal) = end(start(url, &script(shop.system.sleep), &[]));
+    assert!(status == 2 && refusal.contains(reason), "{url}\n{refusal}");
+    assert!(refusal.ends_with("add --unconfined\n"), "{refusal}");
+    shop.assert_nothing_is_left();
+
+    let (status, told) = end(shop.start(&unconfined(url), HOLDS, None));
+    assert!(status == 0 && told.contains("warning") && told.contains(reason), "{url}\n{told}");
+    shop.assert_nothing_is_left();
+    refusal
+}
+
+/// Runs the statements that a refusal names, for a user who logs in as `fresh`.
+fn follow_advice(shop: &Shop, refusal: &str, user: &str) {
+    let advice = refusal.lines().find_map(|line| line.split_once("two rights: ")).expect(refusal).1;
+    let advice = advice.replace("'…'", &format!("'{PASSWORD}'")).replace('…', user);
+    shop.ask(None, &advice.split_terminator(';').collect::<Vec<_>>());
+    assert_confined(shop, &shop.url(&format!("fresh:{PASSWORD}")));
 }

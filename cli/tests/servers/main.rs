@@ -127,7 +127,8 @@ fn comes_to_no_harm(setup: &Setup, system: &'static System) {
     let rows = shop.ask(Some("shop"), &["SELECT id, balance FROM account"]);
     assert_eq!(rows, [[Value::Integer(7), Value::Integer(1)]]);
 
-    let run = shop.start_endless_run(&shop.url(system.administrator));
+    // On PostgreSQL, this server doesn't let the temporary account log in.
+    let run = shop.start_endless_run(&unconfined(&shop.url(system.administrator)));
     let database = shop.scratch_databases().concat();
     shop.ask(None, system.require_tls);
     let (status, told) = end(shop.start(&shop.url(&format!("tls:{PASSWORD}")), HOLDS, None));
@@ -267,15 +268,20 @@ impl Shop {
     }
 }
 
+/// `url` may have flags after it.
 fn start(url: &str, text: &str, variables: &[(&str, &str)]) -> Child {
     let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
-    command.args(["explore", "-", "--lang", "en", "--on", url]).env_clear();
+    command.args(["explore", "-", "--lang", "en", "--on"]).args(url.split(' ')).env_clear();
     command.envs(variables.iter().copied());
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut run = command.spawn().expect("the command was built");
     let mut input = run.stdin.take().expect("it's piped");
     write!(input, "{text}").expect("it reads its input");
     run
+}
+
+fn unconfined(url: &str) -> String {
+    format!("{url} --unconfined")
 }
 
 /// The exit status, and all that it has printed.

@@ -67,6 +67,8 @@ pub enum NoReport {
     Mistake(Mistake),
     /// The check couldn't begin.
     Server(ServerError),
+    /// The server can't confine the script, so none of it has run.
+    Unconfined(Exposure),
 }
 
 impl From<ServerError> for NoReport {
@@ -169,6 +171,9 @@ fn check_in(
     drop(administrator);
     let sessions = database.open_sessions(exercise)?;
     if let Some(exposure) = &sessions.exposure {
+        if !settings.runs_unconfined {
+            return Err(NoReport::Unconfined(exposure.clone()));
+        }
         tell(Notice::Exposure(exposure.clone()));
     }
     let show = &mut |progress| tell(Notice::Progress(progress));

@@ -10,6 +10,8 @@ pub struct ServerSettings {
     pub assumptions: Settings,
     /// At most this many in one order.
     pub pauses: u8,
+    /// Whether a script runs even where the server can't keep it within the check's database.
+    pub runs_unconfined: bool,
     /// Set it to stop the check. Its database and its account are still dropped.
     pub is_interrupted: Arc<AtomicBool>,
 }
@@ -21,7 +23,12 @@ impl ServerSettings {
     /// With the usual number of pauses.
     #[must_use]
     pub fn new(assumptions: Settings) -> Self {
-        Self { assumptions, pauses: Self::PAUSES, is_interrupted: Arc::default() }
+        Self {
+            assumptions,
+            pauses: Self::PAUSES,
+            runs_unconfined: false,
+            is_interrupted: Arc::default(),
+        }
     }
 }
 
@@ -30,7 +37,7 @@ impl ServerSettings {
 pub enum Notice {
     /// Comes first, if MySQL has `partial_revokes` on. No grant can then name databases by a pattern.
     PartialRevokes,
-    /// Comes before any statement of the script has run.
+    /// Comes before a script runs unconfined.
     Exposure(Exposure),
     /// Comes with each order.
     Progress(Progress),

@@ -103,7 +103,7 @@ impl Accounts for Mysql {
         administrator.ask(&format!("DROP USER IF EXISTS {}", account.sql)).map(drop)
     }
 
-    /// Only databases with tables count, since MariaDB comes with an empty `test` that's open to all.
+    /// Only databases with tables or routines count, since MariaDB comes with an empty `test` that's open to all.
     fn exposed_databases(&self, session: &Session) -> Result<Vec<String>, ServerError> {
         let patterns = match session.ask_texts("SHOW GRANTS") {
             // With `--skip-grant-tables`, everybody has every right.
@@ -114,9 +114,10 @@ impl Accounts for Mysql {
         let mut names = BTreeSet::new();
         for pattern in patterns {
             let databases = session.ask_texts(&format!(
-                "SELECT DISTINCT table_schema FROM information_schema.tables
-                 WHERE table_schema LIKE {} ESCAPE '|' AND table_schema NOT LIKE 'fencelab|_%' ESCAPE '|'
-                     AND table_schema NOT IN ('information_schema', 'performance_schema', 'sys')",
+                "SELECT name FROM (SELECT table_schema AS name FROM information_schema.tables
+                     UNION SELECT routine_schema FROM information_schema.routines) AS filled
+                 WHERE name LIKE {} ESCAPE '|' AND name NOT LIKE 'fencelab|_%' ESCAPE '|'
+                     AND name NOT IN ('information_schema', 'performance_schema', 'sys')",
                 literal(&pattern.replace('|', "||").replace('\\', "|"))
             ))?;
             names.extend(databases);
