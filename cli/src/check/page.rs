@@ -18,9 +18,11 @@ use fencelab::{
 use fencelab_diagram::controls::element_setup;
 use fencelab_quiz::{
     Mistake, MistakeKind, QuizBlock,
-    page::{Block, BlockKind, CodeBlock, QUIZ, TIMELINE, code_blocks, stray_fences},
+    page::{
+        Block, BlockKind, CodeBlock, QUIZ, TIMELINE, code_blocks, stray_fences, too_many_blocks,
+    },
 };
-use std::path::Path;
+use std::{collections::BTreeSet, path::Path};
 
 /// Whether a file's name is that of a page.
 pub fn is_markdown(file: &Path) -> bool {
@@ -56,11 +58,15 @@ pub fn check(file: &Path, text: &str, log: &mut Log) -> Option<u8> {
     }
 
     let mut page = Page { file, log, lang, status: 0 };
+    if let Some(mistake) = too_many_blocks(text) {
+        page.refuse(0, &[mistake]);
+        return Some(page.status);
+    }
+
     page.refuse(0, &stray_fences(text));
-    let mut ids = Vec::new();
+    let mut ids = BTreeSet::new();
     for code in code_blocks(text) {
-        let Some(block) = Block::read(&code, &ids) else { continue };
-        ids.extend(block.attribute("id"));
+        let Some(block) = read_block(&code, &mut ids) else { continue };
         page.warn(code.line, &block.warnings);
         match block.kind {
             _ if !block.mistakes.is_empty() => page.refuse(code.line, &block.mistakes),
@@ -69,6 +75,15 @@ pub fn check(file: &Path, text: &str, log: &mut Log) -> Option<u8> {
         }
     }
     Some(page.status)
+}
+
+/// Adds the block's id to `ids`. Passing all of them for each block would take quadratic time.
+fn read_block(code: &CodeBlock, ids: &mut BTreeSet<String>) -> Option<Block> {
+    let block = Block::read(code, &[])?;
+    match block.attribute("id").and_then(|id| ids.replace(id)) {
+        Some(taken) => Block::read(code, &[taken]),
+        None => Some(block),
+    }
 }
 
 struct Page<'a> {

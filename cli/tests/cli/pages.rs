@@ -100,3 +100,17 @@ fn each_page_of_the_table_has_its_result() {
         }
     }
 }
+
+/// 10,000 of these blocks have more lines than one timeline may have.
+#[test]
+fn a_page_has_up_to_ten_thousand_blocks_and_one_more_is_refused_once() {
+    let blocks: Vec<String> =
+        (0..=10_000).map(|id| format!("```timeline id=f{id}\nlock L\nA acquire\n```\n")).collect();
+
+    let (status, out) = check("page-large", &[&blocks[1..].concat()]);
+    assert_eq!((status, out.lines().count()), (Some(0), 10_000));
+
+    let (status, out) = check("page-large", &[&blocks.concat()]);
+    assert_eq!((status, out.lines().count()), (Some(2), 1));
+    assert!(out.starts_with("1.md:40001: error: a page can have at most 10000 figures"), "{out}");
+}

@@ -3,7 +3,7 @@
 import type { FencelabMarkdownOptions } from "fencelab/remark";
 import { isChineseTag } from "../element/attributes";
 import { type Block, type BlockRemark, shownRemark } from "../element/block";
-import { readBlock, strayFences } from "./module";
+import { readBlock, strayFences, tooManyBlocks } from "./module";
 import { renderQuiz } from "./quiz";
 import { quotedLine } from "../element/quiz/reading";
 import { notes, type Rendered, type Warning } from "./rendered";
@@ -33,18 +33,27 @@ export interface Page {
 export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rendered | undefined)[] {
   const lines = page.source.split(/\r\n?|\n/);
   const place = (line: number): string => `${page.file}:${page.linesAbove + line}`;
-  const mistakes: string[] = [];
+  const isChinese = speaksChinese(options.lang, page.source);
+  const ofPage = ({ line, zh, en }: BlockRemark): string => `${place(line)}: ${isChinese ? zh : en}`;
+
+  const mistakes = tooManyBlocks(page.source).map(ofPage);
+  // Without `strict`, the blocks are still drawn, because a quiz that stays code shows its answers.
+  if (mistakes.length > 0 && options.strict !== false) throw new Error(mistakes.join("\n"));
   for (const stray of strayFences(page.source)) {
     if (page.readsTags && page.blocks.some(({ line }) => line === stray.line)) continue;
-    mistakes.push(`${place(stray.line)}: ${speaksChinese(options.lang, page.source) ? stray.zh : stray.en}`);
+    mistakes.push(ofPage(stray));
   }
 
-  const ids: string[] = [];
+  const ids = new Set<string>();
   const results = page.blocks.map(({ info, text, line, lastLine }) => {
     const source = lines.slice(line - 1, lastLine).join("\n");
-    const block = readBlock(info, text, source, page.linesAbove + line, ids);
+    const read = (takenIds: string[]): Block | null => readBlock(info, text, source, page.linesAbove + line, takenIds);
+    // Passing all ids to the module for each block would take quadratic time.
+    let block = read([]);
+    const id = block?.attributes.find(([name]) => name === "id")?.[1];
+    if (id !== undefined && ids.has(id)) block = read([id]);
+    if (id !== undefined) ids.add(id);
     if (!block) return undefined;
-    for (const [name, value] of block.attributes) if (name === "id") ids.push(value);
 
     const rendered = renderBlock(block, options);
     const told = (warning: Warning): string => {

@@ -3,7 +3,7 @@
 import { poster } from "fencelab-draw/fencelab.js";
 import { guarded } from "fencelab-draw/inline-functions.js";
 import ascii from "fencelab-quiz/module.txt";
-import { initSync, read_block, read_quiz, stray_fences } from "fencelab-quiz/quiz.js";
+import { initSync, read_block, read_quiz, stray_fences, too_many_blocks } from "fencelab-quiz/quiz.js";
 import type { Element } from "hast";
 import { moduleBytes } from "../element/ascii";
 import type { Block, BlockRemark } from "../element/block";
@@ -40,4 +40,5 @@ function compiled<Inputs extends unknown[], Output>(work: (...inputs: Inputs) =>
 
 export const readBlock: (...inputs: Parameters<typeof read_block>) => Block | null = compiled(read_block);
 export const strayFences: (page: string) => BlockRemark[] = compiled(stray_fences);
+export const tooManyBlocks: (page: string) => BlockRemark[] = compiled(too_many_blocks);
 export const readQuiz: (text: string, isChinese: boolean) => Reading = compiled(read_quiz);

@@ -29,7 +29,7 @@ impl Block {
         if let Some(mistake) = wrong_fence.or_else(|| block.id_mistake(taken_ids)) {
             block.mistakes.push(mistake);
         } else if kind == BlockKind::Figure {
-            block.mistakes = figure::check(&code.text, code.line, &mut block.warnings);
+            block.mistakes = figure::check(&code.text, &mut block.warnings);
         }
         Some(block)
     }

@@ -10,14 +10,13 @@ use fencelab::{
 use fencelab_lesson::Words;
 
 /// Returns the mistakes, and adds the warnings. Their lines count from the fence.
-pub fn check(text: &str, fence_line: usize, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
+pub fn check(text: &str, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
     // The figure's setup refuses a program as a whole, so its single lines don't matter.
     if is_program(text) {
         return Vec::new();
     }
-    // With the page's lines above it left empty, a message that names another line counts as the page does.
-    let document = Document::of_timeline(&("\n".repeat(fence_line) + text));
-    let line_in_block = |line: u32| (line as usize + 1).saturating_sub(fence_line);
+    let document = Document::of_timeline(text);
+    let line_in_block = |line: u32| line as usize + 1;
 
     let mut mistakes = Vec::new();
     for found in &document.diagnostics {

@@ -18,10 +18,26 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 /// How deep containers are looked into.
 const CONTAINERS_MAX: usize = 5;
 
+/// How many blocks of ours a page may have. Lessons have no such limit, because a stored one has to keep building.
+const BLOCKS_MAX: usize = 10_000;
+
 /// The fenced code blocks of a page, in their order.
 #[must_use]
 pub fn code_blocks(page: &str) -> Vec<CodeBlock> {
     blocks_below(&with_unix_line_ends(page), 0, 0)
+}
+
+/// The one mistake of a page that has too many blocks of ours to check them. Its line is that of the first block beyond the limit.
+#[must_use]
+pub fn too_many_blocks(page: &str) -> Option<Mistake> {
+    let blocks = code_blocks(page);
+    let mut ours = blocks.iter().filter(|code| BlockKind::of(&code.fence, &code.text).is_some());
+    let first_beyond = ours.nth(BLOCKS_MAX)?;
+    let message = bilingual!(
+        zh: "一页最多{BLOCKS_MAX}个图和测验，请把这一页拆成几页",
+        en: "a page can have at most {BLOCKS_MAX} figures and quizzes, so split this one into several pages",
+    );
+    Some(Mistake::new(first_beyond.line, message))
 }
 
 /// `lines_above` is the number of lines that the page has above this text.

@@ -34,3 +34,9 @@ pub fn mount_quiz(root: Element, props: &JsValue) -> Result<Island, JsError> {
 pub fn stray_fences(page: &str) -> Result<JsValue, JsError> {
     for_script(&ScriptMistake::all(fencelab_quiz::page::stray_fences(page)))
 }
+
+/// A list with the one mistake of a page that has too many blocks, or else an empty one.
+#[wasm_bindgen]
+pub fn too_many_blocks(page: &str) -> Result<JsValue, JsError> {
+    for_script(&ScriptMistake::all(Vec::from_iter(fencelab_quiz::page::too_many_blocks(page))))
+}
