@@ -1,6 +1,7 @@
 //! `check`: checks timelines, programs, SQL scripts, levels, pages of Markdown and lessons, named or in a folder.
 
 mod folder;
+mod git;
 mod input;
 mod lessons;
 mod log;
@@ -48,7 +49,11 @@ fn all(
     let lang = log.lang;
     let Inputs { inputs, has_walked } = Inputs::find(paths, log);
     // With nothing to check, what's wrong is the paths, and not the flags.
-    if inputs.is_empty() && log.has_failed() || !flags_apply(&inputs, assumptions, flags, log) {
+    if inputs.is_empty() && log.has_failed() {
+        log.name_left_out();
+        return;
+    }
+    if !flags_apply(&inputs, assumptions, flags, log) {
         return;
     }
 
@@ -77,6 +82,7 @@ fn all(
         };
         log.finish(input, status);
     }
+    log.name_left_out();
     if has_walked {
         log.sum_up();
     }

@@ -71,7 +71,7 @@ enum Command {
     /// Check timelines, programs, SQL scripts, pages of Markdown and lessons, and print every mistake
     ///
     /// A timeline is run once. A program, an SQL script (.sql) and a level (.toml) are tried in every order. A folder is
-    /// searched for what is ours, except in hidden and git-ignored files, node_modules and target.
+    /// searched for what is ours. Hidden, git-ignored and generated files are left out and counted, unless git tracks them.
     ///
     /// Exit status: 0 if all expectations are met, 1 if one isn't, a program or script is broken, a key is wrong or a
     /// lesson has a mistake, 2 if a file can't be read, there's nothing to check or the server can't be used, 3 if a

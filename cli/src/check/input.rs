@@ -6,7 +6,7 @@ use crate::{
     message::{Message, Severity},
     sql,
 };
-use fencelab::{program::is_program, say};
+use fencelab::{program::is_program, say, timeline::limits::TEXT_BYTES_MAX};
 use serde::Serialize;
 use std::{
     collections::BTreeSet,
@@ -15,7 +15,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// How much of a file that can't be read as text is searched for something of ours.
+/// How much of an SQL file that can't be read as text is searched for a worker. A script is much shorter.
 const SEARCHED_BYTES_MAX: u64 = 2 << 20;
 
 /// How an input is checked.
@@ -62,6 +62,7 @@ impl Inputs {
         // In `check . docs/a.md`, the folder leaves that page to the path that names it.
         let named = paths.iter().filter(|path| !path.is_dir() || folder::is_named_lessons(path));
         let mut seen = named.map(|path| identity(path)).collect();
+        let mut left_out = Vec::new();
 
         for path in paths {
             if !path.is_dir() {
@@ -70,19 +71,36 @@ impl Inputs {
                     Err(why) => log.refuse(Message::new(Severity::Error, why).in_file(path)),
                 }
             } else {
-                all.add_folder(path, &mut seen, log);
+                let contents = folder::contents(path, log);
+                all.add_folder(path, contents.candidates, &mut seen, log);
+                left_out.extend(contents.left_out);
+            }
+        }
+
+        // In `check . dist`, one path has what the other leaves out.
+        seen.extend(paths.iter().map(|path| identity(path)));
+        for (path, exclusion) in left_out {
+            // A link would have the identity of what it leads to.
+            let place = if path.is_symlink() { path.clone() } else { identity(&path) };
+            if seen.insert(place) {
+                log.leave_out(&path, exclusion);
             }
         }
         all
     }
 
-    fn add_folder(&mut self, folder: &Path, seen: &mut BTreeSet<PathBuf>, log: &mut Log) {
+    fn add_folder(
+        &mut self,
+        folder: &Path,
+        candidates: Vec<PathBuf>,
+        seen: &mut BTreeSet<PathBuf>,
+        log: &mut Log,
+    ) {
         let mut has_ours = folder::is_named_lessons(folder);
         if has_ours {
             self.inputs.push(Input::without_text(folder, Kind::Lessons));
         }
 
-        let candidates = folder::candidates(folder, log);
         self.has_walked |= !has_ours || !candidates.is_empty();
         for path in candidates {
             let is_new = seen.insert(identity(&path));
@@ -101,8 +119,8 @@ impl Inputs {
         // Each folder counts by itself, so that CI notices when the files have moved out of one.
         if !has_ours {
             let why = say!(log.lang,
-                zh: "这里没有可检查的东西：没有.tl文件，没有带`-- worker`行的.sql文件，没有带Fencelab代码块的页面，也没有课（可以用fencelab new新建）。隐藏的、被git忽略的文件和符号链接不算",
-                en: "nothing to check here: no .tl file, no .sql file with `-- worker` lines, no page with a block of ours, and no lesson (`fencelab new` makes one). Hidden files, git-ignored files and symbolic links don't count");
+                zh: "这里没有可检查的东西：没有.tl文件，没有带`-- worker`行的.sql文件，没有带Fencelab代码块的页面，也没有课（可以用fencelab new新建）",
+                en: "nothing to check here: no .tl file, no .sql file with `-- worker` lines, no page with a block of ours, and no lesson (`fencelab new` makes one)");
             log.refuse(Message::new(Severity::Error, why).in_file(folder));
         }
     }
@@ -143,8 +161,7 @@ impl Found {
         match files::read(path, log.lang) {
             Ok(read) if is_ours(path, &read.text) => Self::Ours(Input::of_text(path, read)),
             Ok(_) => Self::Foreign,
-            // A database dump or a huge changelog must not fail the check, but a damaged file of ours must.
-            Err(_) if beginning(path).is_some_and(|text| !is_ours(path, &text)) => Self::Foreign,
+            Err(_) if is_surely_foreign(path) => Self::Foreign,
             Err(why) => Self::Unreadable(why),
         }
     }
@@ -161,11 +178,23 @@ fn is_ours(file: &Path, text: &str) -> bool {
     }
 }
 
-/// The beginning of a file, with whatever isn't UTF-8 replaced.
-fn beginning(file: &Path) -> Option<String> {
+/// For a file that can't be read as text. A database dump or a huge changelog must not fail the check, but a damaged
+/// file of ours must.
+fn is_surely_foreign(file: &Path) -> bool {
+    let is_page = page::is_markdown(file);
+    let limit = if is_page { u64::MAX } else { SEARCHED_BYTES_MAX };
     let mut bytes = Vec::new();
-    File::open(file).ok()?.take(SEARCHED_BYTES_MAX).read_to_end(&mut bytes).ok()?;
-    Some(String::from_utf8_lossy(&bytes).into_owned())
+    if File::open(file).and_then(|opened| opened.take(limit).read_to_end(&mut bytes)).is_err() {
+        return false;
+    }
+    // A page that isn't too long can't be decoded, so nobody knows what's in it.
+    if is_page && bytes.len() <= TEXT_BYTES_MAX {
+        return false;
+    }
+
+    // Our keywords are ASCII, so this finds them in UTF-16 and UTF-32 too.
+    bytes.retain(|byte| byte.is_ascii() && *byte != 0);
+    !is_ours(file, &String::from_utf8_lossy(&bytes))
 }
 
 /// What is equal for two paths to the same file.

@@ -1,6 +1,9 @@
 //! Collects what `check` finds, and gives it as text or as JSON (docs/commands.md has the shape).
 
-use super::input::{Input, Kind};
+use super::{
+    folder::Exclusion,
+    input::{Input, Kind},
+};
 use crate::{
     Answer, UNREADABLE, explore, files, json,
     message::{Message, Severity},
@@ -8,7 +11,10 @@ use crate::{
 };
 use fencelab::{JSON_VERSION, say, wording::Lang};
 use serde::Serialize;
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
+
+/// For each reason to leave paths out, the text names this many. The JSON has them all.
+const NAMES_MAX: usize = 5;
 
 /// The results so far.
 pub struct Log {
@@ -20,7 +26,14 @@ pub struct Log {
     status: u8,
     checked: Vec<CheckedPath>,
     skipped: Vec<String>,
+    left_out: Vec<LeftOutPath>,
     messages: Vec<Message>,
+}
+
+#[derive(Serialize)]
+struct LeftOutPath {
+    path: String,
+    why: Exclusion,
 }
 
 #[derive(Serialize)]
@@ -37,6 +50,7 @@ struct Json {
     status: u8,
     checked: Vec<CheckedPath>,
     skipped: Vec<String>,
+    left_out: Vec<LeftOutPath>,
     messages: Vec<Message>,
 }
 
@@ -49,6 +63,7 @@ impl Log {
             status: 0,
             checked: Vec::new(),
             skipped: Vec::new(),
+            left_out: Vec::new(),
             messages: Vec::new(),
         }
     }
@@ -90,6 +105,11 @@ impl Log {
         self.skipped.push(file.display().to_string());
     }
 
+    /// Notes a file or a folder that wasn't looked into.
+    pub fn leave_out(&mut self, path: &Path, why: Exclusion) {
+        self.left_out.push(LeftOutPath { path: path.display().to_string(), why });
+    }
+
     /// Notes how the check of an input ended.
     pub fn finish(&mut self, input: &Input, status: u8) {
         let path = input.path.display().to_string();
@@ -99,6 +119,34 @@ impl Log {
 
     pub fn has_failed(&self) -> bool {
         self.status != 0
+    }
+
+    /// Counts what wasn't looked into, if anything, and names the first few for each reason.
+    pub fn name_left_out(&mut self) {
+        let lang = self.lang;
+        let count = self.left_out.len();
+        if count == 0 {
+            return;
+        }
+        let mut groups: BTreeMap<Exclusion, Vec<String>> = BTreeMap::new();
+        for LeftOutPath { path, why } in &self.left_out {
+            groups.entry(*why).or_default().push(files::name(Path::new(path)));
+        }
+
+        let mut lines = say!(lang,
+            zh: "\n没有查看的文件和目录：{count}。要检查哪个，请直接写出它的路径。\n",
+            en: "\nFiles and folders left out: {count}. To check one, name it.\n");
+        for (why, mut names) in groups {
+            let label = why.label(lang);
+            let count = names.len();
+            if count > NAMES_MAX {
+                names.truncate(NAMES_MAX);
+                names.push("…".to_owned());
+            }
+            let names = names.join(&say!(lang, zh: "、", en: ", "));
+            lines += &say!(lang, zh: "  {label}（{count}）：{names}\n", en: "  {label} ({count}): {names}\n");
+        }
+        self.text.out += lines.as_str();
     }
 
     /// Adds a last line with the counts, since a mistake among a folder's many lines is easily missed.
@@ -120,13 +168,14 @@ impl Log {
             self.refuse(Message::new(Severity::Error, why));
         }
 
-        let Self { err, mut text, status, checked, skipped, messages, .. } = self;
+        let Self { err, mut text, status, checked, skipped, left_out, messages, .. } = self;
         if !as_json {
             text.err += err;
             return Answer { status, ..text };
         }
         let passed = status == 0;
-        let all = Json { version: JSON_VERSION, passed, status, checked, skipped, messages };
+        let all =
+            Json { version: JSON_VERSION, passed, status, checked, skipped, left_out, messages };
         Answer { out: json::print(&all).into(), err, status }
     }
 }

@@ -125,7 +125,10 @@ fn json_has_one_shape_whatever_goes_wrong() {
         let json: Value = serde_json::from_str(&out).expect(arguments);
         let mut fields: Vec<_> = json.as_object().expect("an object").keys().collect();
         fields.sort();
-        assert_eq!(fields, ["checked", "messages", "passed", "skipped", "status", "version"]);
+        assert_eq!(
+            fields,
+            ["checked", "left_out", "messages", "passed", "skipped", "status", "version"]
+        );
         assert_eq!(json["passed"], status == 0);
         assert_eq!(out.contains("\"severity\": \"error\""), status != 0, "{out}");
     }

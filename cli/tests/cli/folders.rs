@@ -1,8 +1,8 @@
 //! What `check` finds in a folder, and what it leaves out.
 
-use crate::support::{fencelab_in, folder_with};
+use crate::support::{fencelab_in, finish, folder_with};
 use serde_json::Value;
-use std::{fs, path::Path};
+use std::{fs, path::Path, process::Command};
 
 const GOOD: &str = "lock L\nA acquire -> granted\n";
 const BAD: &str = "lock L\nA pasue 30s\n";
@@ -17,6 +17,26 @@ fn checked(folder: &Path, paths: &str) -> (Option<i32>, Vec<String>) {
     let text = |value: &Value| value.as_str().unwrap_or_default().replace('\\', "/");
     let all = json["checked"].as_array().expect("a list").iter();
     (status, all.map(|one| format!("{} {}", text(&one["kind"]), text(&one["path"]))).collect())
+}
+
+/// The reason and the path of all that was left out.
+fn left_out(folder: &Path, paths: &str) -> Vec<String> {
+    let (_, out, _) = fencelab_in(folder, &format!("check {paths} --json"));
+    let json: Value = serde_json::from_str(&out).expect("it's JSON");
+    let text = |value: &Value| value.as_str().unwrap_or_default().replace('\\', "/");
+    let all = json["left_out"].as_array().expect("a list").iter();
+    all.map(|one| format!("{} {}", text(&one["why"]), text(&one["path"]))).collect()
+}
+
+/// Makes a repository that tracks these paths.
+fn track(folder: &Path, paths: &[&str]) {
+    for arguments in [&["init"][..], &[&["add", "--force"], paths].concat()] {
+        let mut git = Command::new("git");
+        // In a hook of git's, these would lead to our own repository.
+        git.env_remove("GIT_DIR").env_remove("GIT_INDEX_FILE");
+        let (status, _, err) = finish(git.current_dir(folder).args(arguments), "");
+        assert_eq!(status, Some(0), "{err}");
+    }
 }
 
 #[test]
@@ -63,9 +83,90 @@ fn a_repository_is_searched_for_what_is_ours() {
         "{out}"
     );
 
+    assert!(
+        out.contains(
+            "left out: 6. To check one, name it.\n  Ignored by git (2): designs/a.draft.tl, dist\n"
+        ),
+        "{out}"
+    );
+    let expected = [
+        "hidden .cache",
+        "ignored designs/a.draft.tl",
+        "ignored dist",
+        "generated target",
+        "generated web/node_modules",
+        "unused course/01-first/unused.tl",
+    ];
+    assert_eq!(left_out(&folder, "."), expected);
+    assert_eq!(
+        left_out(&folder, ". designs .cache target"),
+        [1, 2, 4, 5].map(|index| expected[index])
+    );
+
     for named in ["dist", ".cache", "target", "web/node_modules", "designs/a.draft.tl"] {
         let (status, all) = checked(&folder, named);
         assert_eq!((status, all.len()), (Some(2), 1), "{named}");
+    }
+}
+
+#[test]
+fn a_tracked_file_is_checked_wherever_it_is() {
+    let tracked =
+        [".github/a.tl", "a.draft.tl", "dist/deep/锁.tl", "node_modules/a.tl", "target/a.tl"];
+    let mut files = vec![(".gitignore", "dist\n*.draft.tl\n"), ("Cargo.toml", "")];
+    files.extend(tracked.map(|path| (path, BAD)));
+    files.extend([("dist/deep/b.tl", BAD), ("target/debug/b.tl", BAD)]);
+    files.extend([("other/.gitignore", "*.tl\n"), ("other/a.tl", BAD), ("other/b.tl", BAD)]);
+    let folder = folder_with("tracked", &files);
+    track(&folder, &tracked);
+    track(&folder.join("other"), &["a.tl"]);
+
+    let mut expected = tracked.map(|path| format!("timeline {path}")).to_vec();
+    expected.insert(4, "timeline other/a.tl".to_owned());
+    assert_eq!(checked(&folder, "."), (Some(2), expected));
+    assert_eq!(
+        left_out(&folder, "."),
+        ["ignored dist/deep/b.tl", "ignored other/b.tl", "ignored target/debug"]
+    );
+    assert_eq!(checked(&folder.join("dist"), "../other").1, ["timeline ../other/a.tl"]);
+}
+
+#[test]
+fn nothing_is_left_out_unless_git_can_say_that_it_is_untracked() {
+    let files = [(".git/index", ""), (".gitignore", "b.tl\n"), ("a/a.tl", GOOD), ("b.tl", BAD)];
+    let folder = folder_with("without-git", &files);
+    let check = |path| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_fencelab"));
+        finish(command.args(["check", path]).current_dir(&folder).env("PATH", &folder), "")
+    };
+
+    let (status, _, err) = check(".");
+    assert!(status == Some(2) && err.contains("git can't list"), "{err}");
+    assert_eq!(check("a").0, Some(0));
+}
+
+#[test]
+fn a_folder_called_target_is_only_left_out_beside_cargos_manifest() {
+    let folder = folder_with("own-target", &[("a.tl", GOOD), ("target/a.tl", BAD)]);
+    assert_eq!(checked(&folder, ".").0, Some(2));
+}
+
+#[test]
+fn a_file_that_cannot_be_decoded_fails_unless_it_is_a_dump() {
+    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
+    let long = format!("{}{PAGE}", "Text.\n\n".repeat(400_000));
+    for (name, bytes, expected) in [
+        ("page.md", utf16(PAGE), 2),
+        ("prose.md", b"\xef\xbb\xbfcaf\xe9\n".to_vec(), 2),
+        ("long.md", long.into_bytes(), 2),
+        ("script.sql", utf16(SCRIPT), 2),
+        ("dump.sql", b"INSERT INTO t VALUES ('\0\xff');\n".to_vec(), 0),
+    ] {
+        let folder = folder_with("undecodable", &[("good.tl", GOOD)]);
+        fs::write(folder.join(name), bytes).expect("written");
+        let (status, _, err) = fencelab_in(&folder, "check .");
+        assert_eq!(status, Some(expected), "{name}");
+        assert_eq!(err.contains(name), expected == 2, "{err}");
     }
 }
 
@@ -162,6 +263,10 @@ fn lessons_hide_only_their_own_files() {
             ["lessons course", "timeline course/extra.tl", "script course/site/price.sql"]
         );
         assert_eq!(status, Some(2));
+        assert_eq!(
+            left_out(&folder, path),
+            ["built-site course/built", "unused course/01-first/unused.tl"]
+        );
     }
 }
 
@@ -182,5 +287,6 @@ fn links_in_a_folder_are_not_followed() {
         symlink(target, folder.join(link)).expect("linked");
     }
     assert_eq!(checked(&folder, "in"), (Some(0), vec!["timeline in/a.tl".to_owned()]));
+    assert_eq!(left_out(&folder, "in"), ["link in/b.tl", "link in/loop"]);
     assert_eq!(checked(&folder, "linked"), (Some(0), vec!["timeline linked/a.tl".to_owned()]));
 }
