@@ -4,7 +4,7 @@
 use crate::content::lesson::Lesson;
 use fencelab_lesson::question::{Kind, Question};
 use sha2::{Digest, Sha256};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Reorders the choices of all questions. They keep their ids, which is what answers are stored by.
 pub fn balance(lessons: &mut [Lesson]) {
@@ -15,7 +15,7 @@ pub fn balance(lessons: &mut [Lesson]) {
             deal(lesson.items_mut());
             continue;
         }
-        let on_page: Vec<String> = lesson.asked().map(|it| it.id.clone()).collect();
+        let on_page: BTreeSet<String> = lesson.asked().map(|it| it.id.clone()).collect();
         for item in lesson.predictions.values_mut() {
             let is_former = lesson.former_predictions.contains(&item.id);
             if is_former { former_predictions.push(item) } else { asked.push(item) }

@@ -17,7 +17,10 @@ use fencelab_diagram::{
 };
 use fencelab_lesson::{Words, bilingual};
 use fencelab_quiz::page::{Block, CodeBlock};
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Range,
+};
 
 /// The attributes that a site decides for all its figures.
 const IGNORED: [&str; 3] = ["lang", "theme", "loading"];
@@ -46,12 +49,14 @@ fn of_language(lesson: &mut Lesson, lang: Lang) -> Result<BTreeMap<String, Block
         return Ok(figures);
     }
 
+    let covered = covered_lines(lesson, lang);
+    let mut names = BTreeMap::new();
     let mut mistakes = Vec::new();
     let mut taken = names_of_other_parts(lesson);
     // A block that stays code keeps its number, so that a typo in one block gives no other a new address.
     for (number, source) in (1..).zip(sources) {
         let line = source.code.line;
-        if let Some(warning) = wrong_place(&source, lesson, lang) {
+        if let Some(warning) = wrong_place(&source, &covered) {
             lesson.prose_mut(lang).report(line, warning);
             continue;
         }
@@ -60,7 +65,7 @@ fn of_language(lesson: &mut Lesson, lang: Lang) -> Result<BTreeMap<String, Block
         match figure(&source.code, &block, &name, &taken, lesson.prose(lang)) {
             Ok(figure) => {
                 report_warnings(&source.code, &block, &figure.setup, lesson.prose_mut(lang));
-                lesson.prose_mut(lang).show_as_figure(line, &name);
+                names.insert(line, name.clone());
                 taken.insert(name.clone());
                 figures.insert(name, figure);
             }
@@ -70,6 +75,7 @@ fn of_language(lesson: &mut Lesson, lang: Lang) -> Result<BTreeMap<String, Block
             Err(mistake) => mistakes.push(mistake),
         }
     }
+    lesson.prose_mut(lang).show_as_figures(names);
     Problem::refuse(mistakes)?;
     Ok(figures)
 }
@@ -83,18 +89,21 @@ fn names_of_other_parts(lesson: &Lesson) -> BTreeSet<String> {
     names
 }
 
+/// The lines that each `covers_until` hides.
+fn covered_lines(lesson: &Lesson, lang: Lang) -> Vec<Range<usize>> {
+    let guesses = lesson.prose(lang).directives().filter(|directive| directive.name == "predict");
+    guesses.filter_map(|guess| Some(guess.line..lesson.end_of_cover(guess, lang)?.line)).collect()
+}
+
 /// Why no figure can stand where this block does.
-fn wrong_place(source: &FigureSource, lesson: &Lesson, lang: Lang) -> Option<Problem> {
+fn wrong_place(source: &FigureSource, covered: &[Range<usize>]) -> Option<Problem> {
     if source.is_nested {
         return Some(Problem::warning(bilingual!(
             zh: "列表、引用和提示框里不能放图，这里会显示成代码：把它移到外面。本来就是代码，就把语言改成`text`",
             en: "a figure can't stand inside a list, a quotation or a callout, so this is shown as code: move it out. If it's meant as code, give it the language `text`",
         )));
     }
-    let guesses = lesson.prose(lang).directives().filter(|directive| directive.name == "predict");
-    let mut covers =
-        guesses.filter_map(|guess| Some(guess.line..lesson.end_of_cover(guess, lang)?.line));
-    covers.any(|lines| lines.contains(&source.code.line)).then(|| {
+    covered.iter().any(|lines| lines.contains(&source.code.line)).then(|| {
         Problem::warning(bilingual!(
             zh: "covers_until遮住的小节里不能放图，这里会显示成代码：把它往下移。本来就是代码，就把语言改成`text`",
             en: "a figure can't stand in what `covers_until` hides, so this is shown as code: move it down. If it's meant as code, give it the language `text`",

@@ -27,7 +27,10 @@ use fencelab_lesson::{
 };
 use pulldown_cmark::{Event, Tag};
 use serde::Deserialize;
-use std::{collections::BTreeMap, path::PathBuf};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
+};
 
 /// A lesson with everything that belongs to it.
 pub struct Lesson {
@@ -218,8 +221,9 @@ impl Lesson {
 
     /// The questions on its page. The others are for reviews.
     pub fn asked(&self) -> impl Iterator<Item = &Question> {
-        let is_shown = |id: &str| self.prose.iter().any(|it| it.shown("quiz").any(|it| it == id));
-        let asked = self.quizzes.values().filter(move |quiz| is_shown(&quiz.id));
+        let shown: BTreeSet<&str> =
+            self.prose.iter().flat_map(|prose| prose.shown("quiz")).collect();
+        let asked = self.quizzes.values().filter(move |quiz| shown.contains(quiz.id.as_str()));
         asked.flat_map(|quiz| &quiz.items)
     }
 

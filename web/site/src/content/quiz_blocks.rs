@@ -16,7 +16,10 @@ use fencelab_lesson::{
     question::{Kind, Question, Quiz},
 };
 use fencelab_quiz::{Mistake, PlacedQuestion, QuizBlock, read_for_lesson};
-use std::{collections::BTreeMap, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
 
 /// The quizzes of a lesson's blocks.
 #[derive(Default)]
@@ -182,12 +185,12 @@ fn relative_link(question: &Question<String>) -> Option<Problem> {
 impl BlockQuizzes {
     /// Moves them to the quizzes of `lesson.toml`.
     pub fn add_to(&mut self, quizzes: &mut BTreeMap<String, Quiz>) -> Result<(), Problem> {
+        let mut taken: BTreeSet<String> = quizzes.values().flat_map(ids).cloned().collect();
         for quiz in self.quizzes.drain(..) {
-            let is_taken =
-                |id: &&String| quizzes.values().any(|other| ids(other).any(|own| own == *id));
-            if let Some(id) = ids(&quiz).find(is_taken) {
+            if let Some(id) = ids(&quiz).find(|id| taken.contains(*id)) {
                 return Err(name::taken(id).at(&self.places[id]));
             }
+            taken.extend(ids(&quiz).cloned());
             quizzes.insert(quiz.id.clone(), quiz);
         }
         Ok(())

@@ -2,6 +2,7 @@
 
 use super::{Block, Directive, Placed, Prose, outermost, plain, quizzes::fence_of};
 use fencelab_quiz::page::{BlockKind, CodeBlock};
+use std::{collections::BTreeMap, mem::take};
 
 /// A code block that was meant as a figure.
 pub struct FigureSource {
@@ -36,28 +37,34 @@ impl Prose {
         is_figure.then(|| CodeBlock { line, fence, text, is_closed: self.open_fence != Some(line) })
     }
 
-    /// Replaces the code block that begins in this line by `{{timeline NAME}}`.
-    pub fn show_as_figure(&mut self, line: usize, name: &str) {
-        let is_its_fence = |placed: &Placed| placed.0 == line && fence_of(placed).is_some();
-        for block in std::mem::take(&mut self.blocks) {
-            let Some(start) = block.events().iter().position(is_its_fence) else {
+    /// Replaces code blocks by `{{timeline NAME}}`. `names` has the name of each, by the line that it begins in.
+    pub fn show_as_figures(&mut self, mut names: BTreeMap<usize, String>) {
+        for block in take(&mut self.blocks) {
+            let Block::Markdown(events) = block else {
                 self.blocks.push(block);
                 continue;
             };
-            let (before, rest) = block.events().split_at(start);
-            let after = &rest[outermost(rest).next().map_or(0, <[_]>::len)..];
 
-            if !before.is_empty() {
-                self.blocks.push(Block::Markdown(before.to_vec()));
+            let mut before = Vec::new();
+            for part in outermost(&events) {
+                let line = part[0].0;
+                let Some(argument) = fence_of(&part[0]).and_then(|_| names.remove(&line)) else {
+                    before.extend_from_slice(part);
+                    continue;
+                };
+                if !before.is_empty() {
+                    self.blocks.push(Block::Markdown(take(&mut before)));
+                }
+                let name = "timeline".to_owned();
+                self.blocks.push(Block::Directive(Directive {
+                    name,
+                    argument,
+                    line,
+                    steps: Vec::new(),
+                }));
             }
-            self.blocks.push(Block::Directive(Directive {
-                name: "timeline".to_owned(),
-                argument: name.to_owned(),
-                line,
-                steps: Vec::new(),
-            }));
-            if !after.is_empty() {
-                self.blocks.push(Block::Markdown(after.to_vec()));
+            if !before.is_empty() {
+                self.blocks.push(Block::Markdown(before));
             }
         }
     }
