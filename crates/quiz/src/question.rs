@@ -15,6 +15,7 @@ use fencelab_lesson::{
         Choice, Choose, ChooseKind, ChooseOption, Claim, ClaimOption, Fix, Key, Kind, Question,
     },
 };
+use std::collections::BTreeMap;
 
 /// A question, and where its block has it.
 #[derive(Clone, Debug)]
@@ -23,8 +24,8 @@ pub struct PlacedQuestion {
     pub question: Question<String>,
     /// Whether its author has chosen its id.
     pub has_own_id: bool,
-    /// The ids that its author has chosen for options.
-    pub own_option_ids: Vec<String>,
+    /// The ids that its author has chosen for options, each with the letter that the option would have otherwise.
+    pub own_option_ids: BTreeMap<String, char>,
     /// Its first line, from 1.
     pub line: usize,
     /// The line of each option, in their order.
@@ -48,8 +49,10 @@ pub fn question(
     let has_own_id = id.is_some();
     let id = id.unwrap_or_else(|| format!("q{number}"));
     let option_lines = options.iter().map(|option| option.line).collect();
-    let named_options = options.iter().filter(|option| option.has_own_id);
-    let own_option_ids = named_options.map(|option| option.id.clone()).collect();
+    let own_option_ids = options
+        .iter()
+        .filter_map(|option| Some((option.id.clone(), option.unused_letter?)))
+        .collect();
 
     let mut language = String::new();
     let mut texts = Texts::default();

@@ -6,6 +6,9 @@ export interface Fingerprint {
   id: string;
   // The id that its author has written. That alone identifies it, so it survives a rewording.
   name?: string;
+  // With a name, the id that its position would give it. Only a page's list has this, which stands in for the earlier
+  // one where answers were stored without fingerprints. So those answers survive an author's adding ids.
+  position?: string;
   // A checksum of its words in each language. It's enough if one of them matches.
   words: string[];
   options?: Fingerprint[];

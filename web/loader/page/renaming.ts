@@ -9,10 +9,11 @@ import { answerKey, GONE, PREFIX } from "./kept";
 export type StoredEntry = [key: string, value: string];
 
 export class Renaming {
-  // By their earlier ids.
+  // Today's ids and names, by the earlier ones.
   readonly #questions: Map<string, string>;
-  readonly #options = new Map<string, Map<string, string>>();
   readonly #figures = new Map<string, string>();
+  // The same for the options of each of today's questions.
+  readonly #options = new Map<string, Map<string, string>>();
   // The ids of today's questions that match no earlier one.
   readonly #added: Set<string>;
   // Today's questions and options, and those that are gone.
@@ -31,14 +32,16 @@ export class Renaming {
     const all = new Map(current.map((question) => [question.id, question]));
     for (const [then, now] of pairs) {
       const options = pairsOrGone(then.options ?? [], now.options ?? []);
-      this.#options.set(then.id, idsOf(options));
       all.set(now.id, { ...now, options: [...new Set([...(now.options ?? []), ...options.values()])] });
-
-      // An exercise's text, and the pictures that follow an answer, which readers can edit.
-      for (const end of ["", ".picture", ".fixed"]) this.#figures.set(then.id + end, now.id + end);
-      for (const [from, to] of idsOf(options)) this.#figures.set(`${then.id}-${from}`, `${now.id}-${to}`);
+      this.#options.set(now.id, idsOf(options));
     }
     this.#all = [...all.values()];
+
+    // An exercise's text, and the pictures that follow an answer, which readers can edit.
+    for (const [then, now] of this.#questions) {
+      for (const end of ["", ".picture", ".fixed"]) this.#figures.set(then + end, now + end);
+      for (const [from, to] of this.#options.get(now) ?? []) this.#figures.set(`${then}-${from}`, `${now}-${to}`);
+    }
   }
 
   question(id: string): string {
@@ -48,7 +51,7 @@ export class Renaming {
   // `question` is its earlier id. Anything but the id of an option, such as an exercise's text, stays as it is.
   given(question: string, given: string, separator = " "): string {
     const earlier = given.split(separator);
-    const current = earlier.map((id) => this.#options.get(question)?.get(id) ?? id);
+    const current = earlier.map((id) => this.#options.get(this.question(question))?.get(id) ?? id);
     return current.join(separator) === given ? given : current.sort().join(separator);
   }
 
@@ -125,5 +128,10 @@ function pairsOrGone(earlier: Fingerprint[], current: Fingerprint[]): Map<Finger
   return pairs;
 }
 
-const idsOf = (pairs: Map<Fingerprint, Fingerprint>): Map<string, string> =>
-  new Map([...pairs].map(([then, now]) => [then.id, now.id]));
+// An id that was in use comes last, so it wins over another's position.
+function idsOf(pairs: Map<Fingerprint, Fingerprint>): Map<string, string> {
+  const ids = new Map<string, string>();
+  for (const [{ position }, now] of pairs) if (position !== undefined) ids.set(position, now.id);
+  for (const [then, now] of pairs) ids.set(then.id, now.id);
+  return ids;
+}

@@ -208,6 +208,22 @@ test("answers from before fingerprints go by their positions once", () => {
   assert.deepEqual([...attempt.firstAnswers], [["locks-q2", { isRight: false, code: "wrong/b" }]]);
 });
 
+test("answers from before fingerprints survive ids that were added since", () => {
+  const browser = new FakeBrowser({
+    [answerKey(LESSON, "locks-q1")]: "b\t",
+    [answerKey(LESSON, "locks-q2")]: "a\t",
+    [answerKey(LESSON, "renewed")]: "yes\t",
+  });
+  const options = [
+    { id: "yes", name: "yes", position: "a", words: ["yes"] },
+    { id: "no", name: "no", position: "b", words: ["no"] },
+  ];
+  const named = (name: string, position: string): Fingerprint => ({ id: name, name, position, words: [name], options });
+  browser.loadPage();
+  followChangedLessons({ [LESSON]: [named("paused", "locks-q1"), named("renewed", "locks-q2")] });
+  assert.deepEqual([given("paused"), given("renewed"), given("locks-q1")], ["no", "yes", undefined]);
+});
+
 test("a tab with an earlier version stores its answer for its own question", () => {
   const lesson = [question(), question()];
   const changed = [question(), ...lesson];

@@ -13,7 +13,8 @@ use std::collections::VecDeque;
 pub struct DraftOption {
     pub line: usize,
     pub id: String,
-    pub has_own_id: bool,
+    /// If its author has chosen its id, the letter that it would have otherwise.
+    pub unused_letter: Option<char>,
     pub belief: Option<String>,
     pub is_right: bool,
     /// Its first paragraph.
@@ -98,12 +99,12 @@ impl DraftOption {
         }
 
         let letter = ('a'..).nth(place).unwrap_or_default();
-        let has_own_id = attributes.id.is_some();
+        let unused_letter = attributes.id.is_some().then_some(letter);
         let id = attributes.id.unwrap_or_else(|| letter.to_string());
         Ok(Self {
             line,
             id,
-            has_own_id,
+            unused_letter,
             belief: attributes.belief,
             is_right,
             spans,

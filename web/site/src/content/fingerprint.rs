@@ -15,6 +15,9 @@ pub struct Fingerprint<'a> {
     /// The id that its author has written, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     name: Option<&'a str>,
+    /// With such an id, the one that its position would give it. Up to 887b4642, its answers may have been stored under that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    position: Option<String>,
     /// A checksum of its words in each language.
     words: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -33,10 +36,12 @@ pub fn of_lesson<'a>(lesson: &'a Lesson, langs: &[Lang]) -> Vec<Fingerprint<'a>>
 fn of_question<'a>(question: &'a Question, lesson: &'a Lesson, langs: &[Lang]) -> Fingerprint<'a> {
     let written = lesson.written_ids.get(&question.id);
     let options = question.choices().into_iter().map(|choice| {
-        let has_name = written.is_none_or(|ids| ids.options.contains(&choice.id));
+        let letter = written.and_then(|ids| ids.options.get(&choice.id));
+        let has_name = written.is_none() || letter.is_some();
         Fingerprint {
             id: &choice.id,
             name: has_name.then_some(&choice.id),
+            position: letter.map(char::to_string),
             words: langs.iter().map(|lang| words_of_option(question, choice, *lang)).collect(),
             options: Vec::new(),
         }
@@ -44,6 +49,7 @@ fn of_question<'a>(question: &'a Question, lesson: &'a Lesson, langs: &[Lang]) -
     Fingerprint {
         id: &question.id,
         name: written.map_or(Some(&question.id), |ids| ids.question.as_deref()),
+        position: written.filter(|ids| ids.question.is_some()).map(|ids| ids.position.clone()),
         words: langs.iter().map(|lang| words_of_question(question, *lang)).collect(),
         options: options.collect(),
     }

@@ -2,12 +2,18 @@
 
 use crate::content::lesson::Lesson;
 use fencelab_lesson::question::Question;
-use std::{collections::BTreeSet, mem::take};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem::take,
+};
 
 /// The ids that an author has written in one question of a block.
 pub struct WrittenIds {
     pub question: Option<String>,
-    pub options: Vec<String>,
+    /// The id that the question's position gives it.
+    pub position: String,
+    /// Each with the letter that the option's position gives it.
+    pub options: BTreeMap<String, char>,
 }
 
 /// Puts the lesson's name before an id in a block that another lesson has too, as after copying a lesson's folder. The

@@ -101,6 +101,7 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
             } = placed;
             let written = WrittenIds {
                 question: has_own_id.then(|| question.id.clone()),
+                position: format!("{lesson}-q{count}"),
                 options: own_option_ids,
             };
             // The review tells questions apart by their ids alone.
@@ -108,7 +109,7 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
                 mistakes
                     .extend(name::check(&question.id).err().map(|problem| problem.at(place(line))));
             } else {
-                question.id = format!("{lesson}-q{count}");
+                question.id.clone_from(&written.position);
             }
             complete(&mut question, &language);
 

@@ -34,7 +34,7 @@ fn each_page_that_reads_answers_has_the_same_fingerprints_in_both_languages() {
         "words": ["1aa2a7", "2dc6d0"],
         "options": [
             { "id": "a", "words": ["44a3ed", "075183"] },
-            { "id": "on", "name": "on", "words": ["9bff72", "5b4072"] },
+            { "id": "on", "name": "on", "position": "b", "words": ["9bff72", "5b4072"] },
         ],
     }] });
     let sorted = |page: &str| {
