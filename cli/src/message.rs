@@ -113,9 +113,10 @@ pub fn list(problems: impl IntoIterator<Item = Problem>, lang: Lang) -> Output {
     }
     if has_unproved {
         out += pick!(lang,
-            zh: "未经证明的题照常出现，但改法不配图，被推翻的改法不显示。改好之前，fencelab check不会通过。\n",
-            en: "A question that isn't proved is still asked. Its fix gets no picture, or is left out if a run breaks it. \
-                 `fencelab check` fails until you've mended the proof.\n");
+            zh: "“未经证明”的题仍会发布，但改好之前，fencelab check不会通过。\n\
+                 如果题目有改法，改法不配图；运行中会出错的改法不显示。\n",
+            en: "A question that's “not proved” is still published, but `fencelab check` fails until you've mended it.\n\
+                 If it has a fix, readers get no picture of that, and don't see a fix that goes wrong.\n");
     }
     out
 }

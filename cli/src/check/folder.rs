@@ -32,7 +32,7 @@ pub enum Exclusion {
     /// The folder of npm or Cargo.
     Generated,
     BuiltSite,
-    /// It's among lessons, but none of them names it.
+    /// It's among lessons, but their check hasn't read it.
     Unused,
     /// Following it could loop, or leave the folder.
     Link,
@@ -49,7 +49,9 @@ impl Exclusion {
             Self::Hidden => pick!(lang, zh: "隐藏的", en: "Hidden"),
             Self::Generated => pick!(lang, zh: "生成的", en: "Generated"),
             Self::BuiltSite => pick!(lang, zh: "构建出的网站", en: "Built sites"),
-            Self::Unused => pick!(lang, zh: "课程没有用到的", en: "Not used by their lessons"),
+            Self::Unused => {
+                pick!(lang, zh: "在课程里，但不是正文、图或证明", en: "Among lessons, but no page, figure or proof of theirs")
+            }
             Self::Link => pick!(lang, zh: "符号链接", en: "Symbolic links"),
         }
     }
@@ -72,20 +74,18 @@ pub fn contents(folder: &Path, log: &mut Log) -> Contents {
         tracked: BTreeSet::new(),
         lessons: Vec::from_iter(is_named_lessons(folder).then(|| folder.to_owned())),
         settings: String::new(),
-        prose: String::new(),
         lesson_files: Vec::new(),
         found: Contents::default(),
         log,
     };
     walk.visit_repository(folder);
 
-    let unused = walk.unused_files();
-    let Walk { lessons, settings, mut found, .. } = walk;
+    let Walk { lessons, settings, lesson_files, mut found, .. } = walk;
     let is_in_lessons =
         |path: &Path| lessons.iter().any(|lessons| is_shared(lessons, path, &settings));
     found.candidates.retain(|path| !is_in_lessons(path));
     found.left_out.retain(|(path, _)| !is_in_lessons(path));
-    found.left_out.extend(unused.into_iter().map(|path| (path, Exclusion::Unused)));
+    found.left_out.extend(lesson_files.into_iter().map(|path| (path, Exclusion::Unused)));
     for path in found.candidates.iter_mut().chain(found.left_out.iter_mut().map(|(path, _)| path)) {
         *path = path.strip_prefix(".").unwrap_or(path).to_owned();
     }
@@ -112,9 +112,7 @@ struct Walk<'w> {
     lessons: Vec<PathBuf>,
     /// The text of those lessons' TOML files.
     settings: String,
-    /// The text of their pages.
-    prose: String,
-    /// Their timelines, programs and scripts.
+    /// Their pages, timelines, programs and scripts.
     lesson_files: Vec<PathBuf>,
     found: Contents,
     log: &'w mut Log,
@@ -188,27 +186,12 @@ impl Walk<'_> {
     }
 
     fn add_to_lessons(&mut self, file: &Path) {
-        // The check of the lessons reports a file that can't be read.
-        let text = || files::read(file, Lang::En).map(|read| read.text + "\n");
         if files::extension(file) == "toml" {
-            self.settings.extend(text());
-        } else if page::is_markdown(file) {
-            self.prose.extend(text());
+            // The check of the lessons reports a file that can't be read.
+            self.settings.extend(files::read(file, Lang::En).map(|read| read.text + "\n"));
         } else if has_our_ending(file) {
             self.lesson_files.push(file.to_owned());
         }
-    }
-
-    /// A lesson names each file that it uses, with or without its ending.
-    fn unused_files(&self) -> Vec<PathBuf> {
-        let is_gap = |sign: char| !sign.is_alphanumeric() && !"-_".contains(sign);
-        let words: BTreeSet<&str> =
-            self.settings.split(is_gap).chain(self.prose.split(is_gap)).collect();
-        let is_named = |file: &Path| {
-            let name = file.file_name().unwrap_or_default().to_string_lossy();
-            name.split(is_gap).next().is_some_and(|first| words.contains(first))
-        };
-        self.lesson_files.iter().filter(|file| !is_named(file)).cloned().collect()
     }
 
     fn exclusion(&self, path: &Path) -> Option<Exclusion> {

@@ -12,8 +12,17 @@ use std::path::Path;
 /// Checks all lessons in a folder. Returns the exit status.
 pub fn check(folder: &Path, log: &mut Log) -> u8 {
     let lang = log.lang;
-    let Report { problems, proved, is_unreadable, .. } =
+    let Report { problems, proved, is_unreadable, files, .. } =
         fencelab_site::report(folder, Author::of(folder));
+    log.take_in_lesson_files(|file| {
+        file.canonicalize().is_ok_and(|real| {
+            // Nobody knows yet what lessons use that can't be read.
+            let is_unknown =
+                is_unreadable && folder.canonicalize().is_ok_and(|own| real.starts_with(own));
+            is_unknown || files.contains(&real)
+        })
+    });
+
     let passes = problems.iter().all(Problem::is_warning);
     if passes {
         for proof in &proved {

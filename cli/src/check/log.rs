@@ -110,6 +110,11 @@ impl Log {
         self.left_out.push(LeftOutPath { path: path.display().to_string(), why });
     }
 
+    /// Stops counting the files that lessons use as left out.
+    pub fn take_in_lesson_files(&mut self, is_used: impl Fn(&Path) -> bool) {
+        self.left_out.retain(|own| own.why != Exclusion::Unused || !is_used(Path::new(&own.path)));
+    }
+
     /// Notes how the check of an input ended.
     pub fn finish(&mut self, input: &Input, status: u8) {
         let path = input.path.display().to_string();

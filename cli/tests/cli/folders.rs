@@ -249,6 +249,8 @@ fn lessons_hide_only_their_own_files() {
         ("course/01-first/en.md", "# One\n\n{{timeline late}}\n"),
         ("course/01-first/lesson.toml", "timelines.late = \"/shared/late.tl\"\n"),
         ("course/01-first/unused.tl", BAD),
+        ("course/01-first/notes.md", PAGE),
+        ("course/levels/late.tl", BAD),
         ("course/extra.tl", BAD),
         ("course/shared/late.tl", GOOD),
         ("course/built/copy.tl", BAD),
@@ -265,7 +267,12 @@ fn lessons_hide_only_their_own_files() {
         assert_eq!(status, Some(2));
         assert_eq!(
             left_out(&folder, path),
-            ["built-site course/built", "unused course/01-first/unused.tl"]
+            [
+                "built-site course/built",
+                "unused course/01-first/notes.md",
+                "unused course/01-first/unused.tl",
+                "unused course/levels/late.tl"
+            ]
         );
     }
 }

@@ -52,6 +52,8 @@ pub use rule::{
     settings::Settings,
     trace::{Event, EventKind},
 };
+#[cfg(not(target_arch = "wasm32"))]
+pub use script::unclear::without_unclear_comments;
 pub use script::{
     file::{Exercise, Lock, Script, setup_and_script},
     lex::{Dialect, with_plain_signs},

@@ -1,6 +1,6 @@
 // How far the reader has come in the course, from what is stored. web/site/src/render/course.rs writes what a lesson asks for.
 
-import { all, answerKey, levelProgress } from "../page/kept";
+import { all, answerKey, GONE, levelProgress } from "../page/kept";
 import { hasDoneOneQuestionQuiz } from "./one-question-quiz";
 
 export interface Standing {
@@ -23,6 +23,9 @@ export const isFinished = ({ done, tasks }: Standing): boolean => tasks > 0 && d
 // `course` is the list of lessons, or the bar.
 export function standings(course: Element): Standing[] {
   const kept = new Map(all());
+  // A question is asked again once the option that the reader chose is gone.
+  const hasAnswer = (lesson: string, question: string): boolean =>
+    kept.get(answerKey(lesson, question))?.includes(GONE) === false;
   return [...course.querySelectorAll<HTMLElement>("[data-lesson]")].map((element, place) => {
     const id = element.dataset["lesson"] ?? "";
     // Each question's id, and then those of the questions that it has replaced.
@@ -31,7 +34,7 @@ export function standings(course: Element): Standing[] {
     // A reader who answered the lesson's only question has done all of today's.
     const isOneQuestion = hasDoneOneQuestionQuiz(id);
     const questions = isOneQuestion ? 1 : items.length;
-    const unanswered = isOneQuestion ? [] : items.filter((ids) => !ids.some((item) => kept.has(answerKey(id, item))));
+    const unanswered = isOneQuestion ? [] : items.filter((ids) => !ids.some((item) => hasAnswer(id, item)));
     const unsolved = levels.filter((level) => levelProgress(level) !== "solved");
     const left = [...unanswered.map(([item]) => `fl-${id}-${item}-stem`), ...unsolved.map((level) => `Level-${level}`)];
     const tasks = questions + levels.length;

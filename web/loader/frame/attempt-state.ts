@@ -74,22 +74,24 @@ export function fromChecksum(sum: string, current: Fingerprint[]): Fingerprint[]
   return sum === checksum(JSON.stringify(current)) ? current : withoutWords(current);
 }
 
-// The state with the ids of `current`.
+// The state with the ids of `current`. `firstCounts` if every answer is final, and not only a right one.
 export function renamed(
   lesson: string,
   state: State,
   earlier: Fingerprint[],
   current: Fingerprint[],
+  firstCounts: boolean,
 ): State & { fingerprints: Fingerprint[] } {
   const renaming = new Renaming(lesson, earlier, current);
   const isAnswered = (id: string): boolean => state.answered.includes(id);
+  const isFinal = (id: string): boolean => (firstCounts ? state.answered : state.right).includes(id);
   const renamedCode = (question: string, code: string): string =>
     code.replace(/^wrong\/(.+)/, (_, options: string) => `wrong/${renaming.given(question, options, "+")}`);
   const parts = {
     answered: state.answered.map((id) => renaming.question(id)),
     right: state.right.map((id) => renaming.question(id)),
     kept: state.kept.map((entry) => renaming.entry(entry, isAnswered)),
-    began: state.began && renaming.attempt(state.began, isAnswered),
+    began: state.began && renaming.attempt(state.began, isFinal),
     first: state.first.map(([id, { isRight, code }]): [string, FirstAnswer] => [
       renaming.question(id),
       { isRight, code: renamedCode(id, code) },

@@ -170,10 +170,11 @@ export class Attempt {
     }
   }
 
-  // Whether a state has answers that are known only by their positions, although the lesson has fingerprints.
-  lacksFingerprints(state: string): boolean {
+  // Whether a state was saved for another version of the lesson, or without fingerprints.
+  isForOtherVersion(state: string): boolean {
     try {
-      return this.versions.current.length > 0 && unpacked(this.lesson, state).fingerprints === undefined;
+      const saved = unpacked(this.lesson, state).fingerprints;
+      return JSON.stringify(saved) !== JSON.stringify(fitted(this.#fingerprints, this.versions.current));
     } catch {
       return false;
     }
@@ -188,7 +189,7 @@ export class Attempt {
     // A lesson that has moved all its questions to TOML has no fingerprints, and keeps its ids.
     if (current.length === 0) return { ...state, fingerprints: [] };
     const gone = this.#fingerprints.filter(({ id }) => id.startsWith(GONE));
-    return renamed(this.lesson, state, earlier, [...current, ...gone]);
+    return renamed(this.lesson, state, earlier, [...current, ...gone], this.questions.once.length > 0);
   }
 
   // Whether a state has an answer or a point that the attempt lacks.

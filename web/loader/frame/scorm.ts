@@ -63,8 +63,8 @@ class GradedSession {
 
   start(): void {
     const { lms, attempt, backup } = this;
-    // A state without fingerprints is saved again with them, before a later version of the lesson moves its questions.
-    const launchState = attempt.lacksFingerprints(lms.get(STATE)) ? lms.get(STATE) : attempt.state();
+    // A state is saved again for this version of the lesson, since the next one may have nothing in common with the last.
+    const launchState = attempt.isForOtherVersion(lms.get(STATE)) ? lms.get(STATE) : attempt.state();
     lms.markSent({ [STATE]: launchState, [SCORE]: this.#launch.score, [STATUS]: this.#status });
     const isSamePlayer = backup.read()?.playerId === lms.playerId;
     this.#restoreBackup(isSamePlayer);

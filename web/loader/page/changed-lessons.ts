@@ -96,9 +96,9 @@ function renamedEntry([key, value]: StoredEntry, renaming: Renaming, all: Map<st
   const [, scope = "", embed = "", name = key] = EMBED_KEY.exec(key) ?? [];
   if (scope !== "" && JSON.parse(embed)[2] !== lesson) return [key, value];
 
-  const isAnswered = (id: string): boolean =>
-    [answerKey(lesson, ""), ...EMBED_MARKS].some((prefix) => all.has(scope + prefix + id));
-  if (scope !== "" && name === "questions") return [key, renaming.attempt(value.split("\t"), isAnswered).join("\t")];
+  const isAnswered = (id: string): boolean => all.has(scope + answerKey(lesson, id));
+  const isFinal = (id: string): boolean => all.has(`${scope}right:${id}`) || all.has(`${scope}first:${id}`);
+  if (scope !== "" && name === "questions") return [key, renaming.attempt(value.split("\t"), isFinal).join("\t")];
 
   // Up to 841fec2e, all embeds shared their first answers.
   for (const prefix of scope === "" ? [`fencelab:first:${lesson}:`] : EMBED_MARKS) {

@@ -14,8 +14,10 @@ export class Renaming {
   readonly #figures = new Map<string, string>();
   // The same for the options of each of today's questions.
   readonly #options = new Map<string, Map<string, string>>();
-  // The ids of today's questions that match no earlier one.
-  readonly #added: Set<string>;
+  // For a question that's gone, the new one that is most like it.
+  readonly #successors: Map<string, string>;
+  // The names that another lesson has too, where answers were stored under them before that.
+  readonly #sharedNames: string[];
   // Today's questions and options, and those that are gone.
   readonly #all: Fingerprint[];
 
@@ -26,8 +28,8 @@ export class Renaming {
   ) {
     const pairs = pairsOrGone(earlier, current);
     this.#questions = idsOf(pairs);
-    const matched = new Set(pairs.values());
-    this.#added = new Set(current.filter((question) => !matched.has(question)).map(({ id }) => id));
+    this.#successors = idsOf(successors(pairs, current));
+    this.#sharedNames = earlier.flatMap(({ id, name, position }) => (position && name && name !== id ? [name] : []));
 
     const all = new Map(current.map((question) => [question.id, question]));
     for (const [then, now] of pairs) {
@@ -55,21 +57,22 @@ export class Renaming {
     return current.join(separator) === given ? given : current.sort().join(separator);
   }
 
-  // The questions of an attempt. One that was reworded before it was answered is asked in its new words.
-  attempt(ids: string[], isAnswered: (id: string) => boolean): string[] {
-    return ids.map((id) => {
-      const isReworded = this.question(id).startsWith(GONE) && this.#added.has(id);
-      return isReworded && !isAnswered(id) ? id : this.question(id);
-    });
+  // The questions of an attempt. One that was reworded is asked in its new words, unless its score is final.
+  attempt(ids: string[], isFinal: (id: string) => boolean): string[] {
+    return ids.map((id) => (isFinal(id) ? undefined : this.#successors.get(id)) ?? this.question(id));
   }
 
-  // An entry below the prefix of progress. `isAnswered` is asked about the questions of a self-test.
+  // An entry below the prefix of progress. `isAnswered` says whether this lesson has an answer under an earlier id.
   entry([key, value]: StoredEntry, isAnswered: (id: string) => boolean): StoredEntry {
     const topic = after(`${PREFIX}card:`, key);
-    if (topic !== undefined) return [`${PREFIX}card:${this.question(topic)}`, this.#card(value)];
+    if (topic !== undefined) {
+      // All lessons share the cards, so one with a shared name may be the other lesson's.
+      const isOfOtherLesson = this.#sharedNames.length > 0 && !this.#sharedNames.some(isAnswered);
+      return isOfOtherLesson ? [key, value] : [`${PREFIX}card:${this.question(topic)}`, this.#card(value)];
+    }
 
     const question = after(answerKey(this.lesson, ""), key);
-    if (question === ".questions") return [key, this.attempt(value.split("\t"), isAnswered).join("\t")];
+    if (question === ".questions") return [key, this.attempt(value.split("\t"), () => false).join("\t")];
     if (question === ".first-result") return [key, value.replace(/^.+/, (picks) => this.#picks(picks))];
     if (question !== undefined) {
       const answer = value.replace(/^[^\t]+/, (given) => this.given(question, given));
@@ -128,10 +131,21 @@ function pairsOrGone(earlier: Fingerprint[], current: Fingerprint[]): Map<Finger
   return pairs;
 }
 
-// An id that was in use comes last, so it wins over another's position.
+// Pairs what's gone with what's new, by their options alone. That only decides what is asked, and moves no answer.
+function successors(pairs: Map<Fingerprint, Fingerprint>, current: Fingerprint[]): Map<Fingerprint, Fingerprint> {
+  const matched = new Set(pairs.values());
+  const gone = [...pairs].filter(([, now]) => now.id.startsWith(GONE)).map(([then]) => then);
+  const added = current.filter((question) => !matched.has(question) && !question.id.startsWith(GONE));
+  const withoutWords = ({ id, options = [] }: Fingerprint): Fingerprint => ({ id, words: [""], options });
+  return pairUp(gone.map(withoutWords), added.map(withoutWords));
+}
+
+// Without fingerprints, a question was stored under its position or its name. An id that was in use wins over both.
 function idsOf(pairs: Map<Fingerprint, Fingerprint>): Map<string, string> {
   const ids = new Map<string, string>();
-  for (const [{ position }, now] of pairs) if (position !== undefined) ids.set(position, now.id);
+  for (const [{ position, name }, now] of pairs) {
+    if (position !== undefined && name !== undefined) ids.set(position, now.id).set(name, now.id);
+  }
   for (const [then, now] of pairs) ids.set(then.id, now.id);
   return ids;
 }

@@ -181,15 +181,37 @@ test("a reworded question is asked again, and so is one whose chosen option is r
   assert.equal(cards().size, 0, "no card is due for a question that nobody can ask");
 });
 
-test("an attempt asks a question in its new words only if it hadn't been answered", () => {
-  const lesson = [question(), question(), question()];
+test("an attempt asks a reworded question anew, wherever it has moved, unless its score is final", () => {
+  const lesson = [question(), question(), question(), question()];
+  const reworded = [question(), ...lesson.map((one, place) => (place < 3 ? { ...one, zh: "z", en: newText() } : one))];
   const attempt = resume("", lesson);
   attempt.record("locks-q1", true, "correct");
-  const reworded = lesson.map((one, place) => (place < 2 ? { ...one, zh: "other", en: newText() } : one));
+  attempt.record("locks-q2", false, "wrong/a");
 
-  const later = resume(attempt.state(), reworded);
-  assert.deepEqual(later.asked, ["locks-q2", "locks-q3"]);
-  assert.equal(later.score, attempt.score);
+  const first = resume(attempt.state(), reworded);
+  assert.deepEqual([first.asked, first.score], [["locks-q4", "locks-q5"], 1 / 4]);
+
+  const versions = { current: fingerprints(reworded), firstSeen: [] };
+  const best = new Attempt(LESSON, { ...questionsOf(reworded), once: [] }, undefined, versions);
+  best.restore(attempt.state());
+  assert.deepEqual([best.asked, best.score], [["locks-q3", "locks-q4", "locks-q5"], 1 / 4]);
+
+  const renaming = new Renaming(LESSON, fingerprints(lesson), fingerprints(reworded));
+  const [, ofSelfTest] = renaming.entry([answerKey(LESSON, ".questions"), "locks-q1\tlocks-q4"], () => true);
+  assert.equal(ofSelfTest, "locks-q2\tlocks-q5");
+});
+
+test("answers from before fingerprints stay with their lesson when a copy of it has the same ids", () => {
+  const named = (id: string): Fingerprint[] => [{ id, name: "cat", position: "x-q1", words: [] }];
+  for (const lessons of [
+    { copy: named("cat"), [LESSON]: named("locks-cat") },
+    { [LESSON]: named("cat"), copy: named("copy-cat") },
+  ]) {
+    const id = lessons[LESSON][0]?.id ?? "";
+    new FakeBrowser({ [answerKey(LESSON, "cat")]: "a\t", [`${PREFIX}card:cat`]: "1\t0\t0\tcat" }).loadPage();
+    followChangedLessons(lessons);
+    assert.deepEqual([given(id), [...cards().keys()]], ["a", [id]]);
+  }
 });
 
 test("answers from before fingerprints go by their positions once", () => {
@@ -204,7 +226,7 @@ test("answers from before fingerprints go by their positions once", () => {
   const released = new Attempt(LESSON, questionsOf(lesson));
   released.record("locks-q1", false, "wrong/b");
   const attempt = resume(released.state(), changed, lesson);
-  assert.ok(attempt.lacksFingerprints(released.state()) && !attempt.lacksFingerprints(attempt.state()));
+  assert.ok(attempt.isForOtherVersion(released.state()) && !attempt.isForOtherVersion(attempt.state()));
   assert.deepEqual([...attempt.firstAnswers], [["locks-q2", { isRight: false, code: "wrong/b" }]]);
 });
 

@@ -78,6 +78,7 @@ pub fn report(folder: &Path, author: Author) -> Report {
         pages::check(&book, &mut report);
         embeds::check(&book, &mut report);
         links::check(&book, &mut report);
+        report.files = book.root.read_files().clone();
         Ok(())
     });
     match read {

@@ -21,6 +21,7 @@ mod question_ids;
 mod questions;
 mod self_tests;
 mod sentences;
+mod unproved;
 
 use crate::{Author, Bundle, Place, Plan, build, content::link};
 use std::{

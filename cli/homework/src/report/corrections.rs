@@ -175,7 +175,7 @@ fn with_todays_checksums(rows: &[GradeRow], class: &[Submission]) -> Vec<GradeRo
     rows
 }
 
-/// Renames the old rows whose work is still in its place, but under a name that the old table doesn't have.
+/// Renames the old rows whose work is still there, but under a name that the old table doesn't have.
 fn give_todays_names(old_rows: &mut [GradeRow], rows: &[GradeRow], has_roster: bool) {
     let old_index = RowIndex::new(old_rows);
     let new_index = RowIndex::new(rows);
@@ -192,7 +192,9 @@ fn give_todays_names(old_rows: &mut [GradeRow], rows: &[GradeRow], has_roster: b
         }
     }
 
-    for (old, new) in places::pair_renamed(old_rows, &old_left, rows, &new_left) {
+    let mut pairs = places::pair_renamed(old_rows, &old_left, rows, &new_left);
+    pairs.extend(places::pair_garbled(old_rows, &old_left, rows, &new_left));
+    for (old, new) in pairs {
         old_rows[old].who.clone_from(&rows[new].who);
         old_rows[old].id.clone_from(&rows[new].id);
         old_rows[old].name.clone_from(&rows[new].name);

@@ -76,6 +76,41 @@ pub fn pair_renamed(
     pairs
 }
 
+/// Pairs the rows whose work nobody else has in either table, where the old name may be garbled beyond repair, as `??` is.
+pub fn pair_garbled(
+    old_rows: &[GradeRow],
+    old_left: &BTreeSet<usize>,
+    new_rows: &[GradeRow],
+    new_left: &BTreeSet<usize>,
+) -> BTreeMap<usize, usize> {
+    let new_groups = by_work(new_rows);
+    let mut pairs = BTreeMap::new();
+    for (checksum, old) in by_work(old_rows) {
+        let (&[old], Some(&[new])) = (&old[..], new_groups.get(&checksum).map(Vec::as_slice))
+        else {
+            continue;
+        };
+        let GradeRow { who, id, .. } = &old_rows[old];
+        let may_be_garbled = !who.is_ascii() || who.contains('?');
+        let has_other_id =
+            !id.is_empty() && id.is_ascii() && !id.contains('?') && *id != new_rows[new].id;
+        if may_be_garbled && !has_other_id && old_left.contains(&old) && new_left.contains(&new) {
+            pairs.insert(old, new);
+        }
+    }
+    pairs
+}
+
+fn by_work(rows: &[GradeRow]) -> BTreeMap<u32, Vec<usize>> {
+    let mut groups: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (position, row) in rows.iter().enumerate().filter(|(_, row)| !row.graded.is_empty()) {
+        if let Some(checksum) = row.checksum() {
+            groups.entry(checksum).or_default().push(position);
+        }
+    }
+    groups
+}
+
 /// Counts a changed id and a changed name, so it's 0, 1 or 2. An empty cell is no change.
 pub fn changed_names(old: &GradeRow, new: &GradeRow) -> usize {
     let pairs = [(&old.id, &new.id), (&old.name, &new.name)].into_iter();

@@ -91,3 +91,21 @@ fn a_correction_outlasts_a_roster_whose_name_matches_no_work() {
         assert_eq!(table.score_column(), ["0.5"], "{said}");
     }
 }
+
+/// A spreadsheet has saved the table in an encoding without Chinese. Two students have the same work.
+#[test]
+fn a_correction_of_unique_work_outlasts_a_name_that_is_lost() {
+    let table = Table(folder("corrected-lost-names"));
+    for (name, answer) in [("刘洋", "SELECT 2;\n"), ("李娜", ANSWER), ("王芳", ANSWER)] {
+        put(&table.0, &format!("hw/{name}.sql"), answer);
+    }
+    table.grade(&table.path("hw"), &[]);
+    let graded = fs::read_to_string(table.path("grades.csv")).expect("it's there");
+    let lost = graded
+        .replace(",0,fail-", ",0.5,fail-")
+        .replace(|sign: char| ('一'..='龥').contains(&sign), "?");
+    put(&table.0, "grades.csv", lost);
+
+    let said = table.grade(&table.path("hw"), &[]);
+    assert_eq!(table.scores(), "刘洋=0.5 李娜=0 王芳=0", "{said}");
+}

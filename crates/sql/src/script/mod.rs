@@ -14,6 +14,8 @@ pub(crate) mod mistake;
 pub(crate) mod parts;
 pub(crate) mod placeholder;
 pub(crate) mod statement;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod unclear;
 pub(crate) mod value;
 pub(crate) mod variables;
 pub(crate) mod worker;

@@ -11,6 +11,9 @@ use fencelab_sql::{ScheduleEnd, Settings, Sqlite, wording};
 pub fn check(lesson: &Lesson, report: &mut Report) {
     for script in lesson.connections.values().flat_map(|figure| &figure.scripts) {
         report.counts.add("states of connections", script.states.len());
+        let unclear = script.unclear_comments.iter().map(|own| unreadable(own, &script.file));
+        report.problems.extend(unclear.map(|problem| problem.unproved_if(true)));
+
         let mut ends = script.states.iter().filter_map(|state| state.end.as_ref());
         let in_figure =
             if ends.all(|end| *end == ScheduleEnd::Right) { Answer::Safe } else { Answer::Broken };

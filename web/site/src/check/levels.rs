@@ -25,6 +25,7 @@ pub fn check(book: &Book, report: &mut Report) {
                 for (path, words) in challenge.written.texts() {
                     check_text(words, (file, path), book, report);
                 }
+                report.problems.extend_from_slice(&challenge.unclear_comments);
                 // A stricter check mustn't stop lessons that an earlier release built.
                 let is_strict = book.author == Author::Project;
                 let script = challenge.unbroken_script().map(|problem| (problem, "sql"));

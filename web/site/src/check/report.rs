@@ -2,7 +2,11 @@
 
 use crate::problem::Problem;
 use fencelab_lesson::{Words, bilingual};
-use std::fmt::{self, Display, Formatter};
+use std::{
+    collections::BTreeSet,
+    fmt::{self, Display, Formatter},
+    path::PathBuf,
+};
 
 /// Number of things that were executed or compared, by kind.
 #[derive(Default)]
@@ -34,6 +38,8 @@ pub struct Report {
     pub proved: Vec<Problem>,
     /// The problems keep the lessons from being read, so the checks that need all lessons haven't run.
     pub is_unreadable: bool,
+    /// The files that were checked, with all links followed. Empty if the lessons can't be read.
+    pub files: BTreeSet<PathBuf>,
 }
 
 impl Report {

@@ -10,7 +10,7 @@ use fencelab_lesson::{
 };
 use fencelab_sql::{
     Exercise, Mistake, Report, Script, Settings, Sqlite, Stuck, Worker, setup_and_script,
-    starting_tables, wording,
+    starting_tables, without_unclear_comments, wording,
 };
 use serde::Deserialize;
 use std::{collections::BTreeSet, path::Path};
@@ -53,6 +53,8 @@ struct FixFile {
 pub struct Challenge {
     pub id: String,
     pub written: ChallengeFile,
+    /// The near misses of special comments, which its script no longer has.
+    pub unclear_comments: Vec<Problem>,
     exercise: Exercise,
     /// The subjects of its fixes' doubts. They don't keep a reader's answer from winning.
     accepted_doubts: Vec<String>,
@@ -81,9 +83,14 @@ impl ChallengeFile {
     ///
     /// # Errors
     /// The first mistake, with its place in `file`.
-    pub fn judge(self, id: &str, file: &Path) -> Result<Challenge, Problem> {
+    pub fn judge(mut self, id: &str, file: &Path) -> Result<Challenge, Problem> {
         let at = |path: &'static str| move |problem: Problem| problem.at(spot::of(file, path));
         let settings = self.settings().map_err(at("faults"))?;
+        let (sql, unclear) = without_unclear_comments(&self.sql);
+        let unclear = unclear.iter().map(|mistake| unreadable(mistake, &self.sql));
+        let unclear_comments =
+            unclear.map(|problem| at("sql")(problem.unproved_if(true))).collect();
+        self.sql = sql;
         let mut exercise = Exercise::parse(&self.sql)
             .map_err(|mistake| unreadable(&mistake, &self.sql))
             .map_err(at("sql"))?;
@@ -114,6 +121,7 @@ impl ChallengeFile {
         Ok(Challenge {
             id: id.to_owned(),
             written: self,
+            unclear_comments,
             exercise,
             accepted_doubts,
             setup_and_script,

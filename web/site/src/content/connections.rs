@@ -7,7 +7,7 @@ use crate::{
 use fencelab_lesson::{Words, WrongStep, bilingual};
 use fencelab_sql::{
     Exercise, Mistake, NoSchedules, SCHEDULE_STATES_MAX, ScheduleState, Sqlite, Transition,
-    schedules,
+    schedules, without_unclear_comments,
 };
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
@@ -40,6 +40,8 @@ pub struct ScheduledScript {
     pub file: PathBuf,
     pub label: Option<Words>,
     pub text: String,
+    /// The near misses of special comments, which `text` no longer has.
+    pub unclear_comments: Vec<Mistake>,
     pub exercise: Exercise,
     pub states: Vec<ScheduleState>,
 }
@@ -76,11 +78,11 @@ pub fn read(
 
 fn read_script(folder: &Folder<'_>, script: ScriptFile) -> Result<ScheduledScript, Problem> {
     let file = folder.path(&script.file);
-    let text = folder.text(&script.file)?;
+    let (text, unclear_comments) = without_unclear_comments(&folder.text(&script.file)?);
     let exercise = Exercise::parse(&text).map_err(|mistake| unreadable(&mistake, &file))?;
     let mut database = Sqlite::new().map_err(|mistake| unreadable(&mistake, &file))?;
     let states = schedules(&mut database, &exercise).map_err(|why| no_figure(why, &file))?;
-    Ok(ScheduledScript { file, label: script.label, text, exercise, states })
+    Ok(ScheduledScript { file, label: script.label, text, unclear_comments, exercise, states })
 }
 
 /// A script's mistakes and what to do about them, with the line of the first.

@@ -10,9 +10,10 @@ use fencelab_lesson::{Words, bilingual};
 use serde::de::DeserializeOwned;
 use sha2::{Digest, Sha256};
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     io::{Error, ErrorKind},
     path::{Path, PathBuf},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 /// The folder that everything is in. In a lesson, `/…` starts here.
@@ -23,18 +24,20 @@ pub struct Root {
     real: Option<PathBuf>,
     /// Whether a file that's missing here comes from this project's course, as a copy of one of its lessons needs it.
     borrows: bool,
+    /// The files on the disk that it or a clone of it has read, with all links followed.
+    read_files: Arc<Mutex<BTreeSet<PathBuf>>>,
 }
 
 impl Root {
     /// This folder.
     pub fn new(path: PathBuf) -> Result<Self, Problem> {
         let real = path.canonicalize().map_err(|error| unreadable(&path, &error))?;
-        Ok(Self { path, real: Some(real), borrows: false })
+        Ok(Self { path, real: Some(real), borrows: false, read_files: Arc::default() })
     }
 
     /// This project's repository, as far as the program contains it.
     pub fn course() -> Self {
-        Self { path: PathBuf::new(), real: None, borrows: true }
+        Self { path: PathBuf::new(), real: None, borrows: true, read_files: Arc::default() }
     }
 
     /// With the course's files behind its own.
@@ -121,7 +124,13 @@ impl Root {
             ))
             .at(file.display()));
         }
+        self.read_files().insert(real.clone());
         std::fs::read(&real).map_err(about)
+    }
+
+    /// The files that have been read so far, with all links followed.
+    pub fn read_files(&self) -> MutexGuard<'_, BTreeSet<PathBuf>> {
+        self.read_files.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The contents of a TOML file.

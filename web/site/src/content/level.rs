@@ -223,6 +223,7 @@ pub fn check_level(file: &Path, lang: Lang) -> Result<Vec<String>, Problem> {
     Ok(match read_alone(file)? {
         LevelKind::Review(level) => level.summaries(lang),
         LevelKind::Challenge(challenge) => {
+            Problem::refuse(challenge.unclear_comments.clone())?;
             Problem::refuse(challenge.unproved_fixes(false))
                 .map_err(|problem| problem.at(spot::of(file, "fixes")))?;
             challenge.summaries(lang)

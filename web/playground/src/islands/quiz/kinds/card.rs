@@ -174,7 +174,7 @@ fn fixed(props: &QuestionProps, claim: &Claim<String>, fix: &Fix<String>, answer
             if let Some(picture) = Source::of_fix(fix) {
                 <div class="fl-alive">{ picture.view(props, &name, &promise) }</div>
             } else {
-                <p>{ props.words().unproved_promise }{ with_code(&fix.promise) }</p>
+                <p><b>{ props.words().unproved_promise }</b>{ with_code(&fix.promise) }</p>
             }
             if !fix.limit.is_empty() { <p>{ props.words().limit }{ props.text(&fix.limit) }</p> }
             if let Some(href) = href {
