@@ -44,7 +44,8 @@ fn one_line_names_the_encoding_of_many_students_files() {
 
 #[test]
 fn the_names_in_a_zip_are_in_gbk_big5_or_code_page_437() {
-    let table: [(&str, &[(&[u8], &str)]); 3] = [
+    type RawAndRead<'a> = (&'a [u8], &'a str);
+    let table: [(&str, &[RawAndRead<'_>]); 3] = [
         ("GBK", &[(b"\xc0\xee\xcb\xc4", "李四")]),
         ("Big5", &[(b"\xb3\xaf\xa9\xc9\xa7g", "陳怡君"), (b"\xb3\x5c\xa7\xd3\xa9\xfa", "許志明")]),
         ("IBM437", &[(b"M\x81ller", "Müller"), (b"Jos\x82", "José"), (b"N\xa3\xa4ez", "Núñez")]),
