@@ -123,21 +123,20 @@ fn lessons_of_class(langs: &[Lang]) -> Result<Vec<&'static str>, Problem> {
     Ok(lessons)
 }
 
-/// Copies a lesson's `lesson.toml` and timelines.
+/// Copies a lesson's `lesson.toml`, and the files that it names.
 fn copy_data(
     id: &str,
     langs: &[Lang],
     files: &mut BTreeMap<PathBuf, String>,
 ) -> Result<(), Problem> {
     let (course, from) = (Root::course(), Path::new("lessons").join(id));
-    for file in course
-        .list(&from)?
-        .iter()
-        .filter(|it| it.extension().is_some_and(|it| it == "tl" || it == "sql"))
-    {
-        files.insert(Path::new(id).join(name_of(file)), course.text(file)?);
-    }
     let mut data = adapted(&without_replaced(&course.text(&from.join("lesson.toml"))?), langs);
+    for file in course.list(&from)? {
+        let name = name_of(&file);
+        if data.contains(&format!("\"{name}\"")) {
+            files.insert(Path::new(id).join(name), course.text(&file)?);
+        }
+    }
     // Files from elsewhere in the repository come along.
     while let Some((span, path)) = path_in_repository(&data) {
         let text = course.text(Path::new(&path))?;

@@ -30,7 +30,7 @@ fn a_near_miss_of_a_special_comment_stays_a_remark_in_a_challenge_and_in_a_figur
         put(&folder.join("lessons/01-first/stock.sql"), format!("{script}{ending}\n"));
         let figure = "[connections.stock]\nscripts = [{ file = 'stock.sql' }]\n";
         put(&folder.join("lessons/01-first/lesson.toml"), figure);
-        put(&folder.join("lessons/01-first/en.md"), "# Stock\n\n{{connections stock}}\n");
+        put(&folder.join("lessons/01-first/en.md"), "# Stock\n\n{{sql stock}}\n");
 
         let found = unproved(&folder);
         assert!(

@@ -1,8 +1,0 @@
-lock L  lease 10s  tokens from 41
-store S  accepts any
-
-0s   A acquire
-1s   A pause 7s
-2s   A write "A"
-11s  B acquire
-12s  B write "B"
