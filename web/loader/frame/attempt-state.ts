@@ -15,6 +15,9 @@ export interface FirstAnswer {
   code: string;
 }
 
+// One for each question, by its id.
+type Checksums = Record<string, string>;
+
 export interface State {
   answered: string[];
   right: string[];
@@ -23,9 +26,9 @@ export interface State {
   // A state of version 1 doesn't list its questions.
   began: string[] | undefined;
   first: [string, FirstAnswer][];
-  // Of the version of the lesson that these ids belong to. A list that's too long is replaced by its checksum. There are
+  // Of the version of the lesson that these ids belong to. A list that's too long is replaced by checksums. There are
   // none for a lesson without quiz blocks, or in a state up to 887b4642.
-  fingerprints: Fingerprint[] | string | undefined;
+  fingerprints: Fingerprint[] | Checksums | undefined;
 }
 
 type Parts = [
@@ -61,17 +64,32 @@ export function unpacked(lesson: string, text: string): State {
   return { answered, right, kept: kept.map(([key, value]) => [wholeKey(key), value]), began, first, fingerprints };
 }
 
+// Covers a question's words, and the ids and words of its options.
+function checksumOf({ name, words, options = [] }: Fingerprint): string {
+  return checksum(JSON.stringify([name, words, options.map((option) => [option.id, option.words].join()).sort()]));
+}
+
 // The fingerprints for a state. They take at most half of its room, so that the answers still fit.
 export function fitted(fingerprints: Fingerprint[], current: Fingerprint[]): State["fingerprints"] {
   if (current.length === 0) return undefined;
-  return packedJson(fingerprints).length <= STATE_MAX / 2 ? fingerprints : checksum(JSON.stringify(current));
+  if (packedJson(fingerprints).length <= STATE_MAX / 2) return fingerprints;
+  return Object.fromEntries(current.map((question) => [question.id, checksumOf(question)]));
 }
 
-// What a checksum in place of fingerprints says. If the lesson has changed since, no position can be trusted.
-export function fromChecksum(sum: string, current: Fingerprint[]): Fingerprint[] {
-  const withoutWords = (all: Fingerprint[]): Fingerprint[] =>
-    all.map((one) => ({ ...one, words: [], options: withoutWords(one.options ?? []) }));
-  return sum === checksum(JSON.stringify(current)) ? current : withoutWords(current);
+// A checksum finds its question only if nothing in that has changed. Otherwise, only names are left to go by.
+export function fromChecksums(checksums: Checksums, current: Fingerprint[]): Fingerprint[] {
+  const unchanged = new Map(current.map((question) => [checksumOf(question), question]));
+  const withoutWords = (one: Fingerprint): Fingerprint => ({
+    ...one,
+    words: [],
+    options: (one.options ?? []).map(withoutWords),
+  });
+  return Object.entries(checksums).map(([id, sum]) => {
+    const same = unchanged.get(sum);
+    if (same) return { ...same, id };
+    const named = current.find((question) => question.name !== undefined && question.id === id);
+    return withoutWords(named ?? { id, words: [] });
+  });
 }
 
 // The state with the ids of `current`. `firstCounts` if every answer is final, and not only a right one.

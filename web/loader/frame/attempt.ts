@@ -7,7 +7,7 @@ import { Renaming, type StoredEntry } from "../page/renaming";
 import {
   type FirstAnswer,
   fitted,
-  fromChecksum,
+  fromChecksums,
   isOfLevel,
   packed,
   renamed,
@@ -185,7 +185,7 @@ export class Attempt {
     const state = unpacked(this.lesson, text);
     const { current, firstSeen } = this.versions;
     const stored = state.fingerprints ?? firstSeen;
-    const earlier = typeof stored === "string" ? fromChecksum(stored, current) : stored;
+    const earlier = Array.isArray(stored) ? stored : fromChecksums(stored, current);
     // A lesson that has moved all its questions to TOML has no fingerprints, and keeps its ids.
     if (current.length === 0) return { ...state, fingerprints: [] };
     const gone = this.#fingerprints.filter(({ id }) => id.startsWith(GONE));

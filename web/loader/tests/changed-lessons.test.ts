@@ -288,7 +288,7 @@ test("cards, drafts, edited pictures and a self-test's lists follow their questi
   }
 });
 
-test("a long lesson's state fits an LMS, and hands no answer to another question", () => {
+test("a long lesson's state fits an LMS, and its unchanged questions keep their answers", () => {
   const lesson = Array.from({ length: 100 }, question);
   const attempt = resume("", lesson);
   for (const one of lesson) {
@@ -300,6 +300,8 @@ test("a long lesson's state fits an LMS, and hands no answer to another question
 
   assert.equal(rightIn(resume(state, lesson)), 100);
   assert.equal(given("locks-q100"), "a");
-  resume(state, [question(), ...lesson]);
-  assert.equal(given("locks-q1"), undefined);
+
+  const changed = lesson.map((one, place) => (place === 0 ? { ...one, options: [...one.options].reverse() } : one));
+  assert.equal(rightIn(resume(state, [question(), ...changed])), 100);
+  assert.deepEqual([given("locks-q1"), given("locks-q2"), given("locks-q101")], [undefined, undefined, "a"]);
 });
