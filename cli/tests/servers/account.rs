@@ -155,7 +155,28 @@ fn confines_a_script(server: &Server) -> Shop {
     assert_confined(&shop, &root);
     assert_eq!(state(&shop, &MYSQL_STATE), before);
     follow_advice(&shop, &told, "fresh@localhost");
+    counts_a_role_that_a_script_could_take(&shop);
     shop
+}
+
+fn counts_a_role_that_a_script_could_take(shop: &Shop) {
+    let tester = shop.url("tester");
+    let roles = [
+        "CREATE ROLE `the reader`, writer",
+        "GRANT SELECT ON shop.* TO `the reader`",
+        "GRANT INSERT ON shop.product TO writer",
+        "GRANT `the reader` TO tester@localhost",
+    ];
+    shop.ask(None, &roles);
+    assert_confined(shop, &tester);
+    assert_dump_holds(
+        &tester,
+        "CREATE VIEW wrong AS SELECT id FROM t WHERE CURRENT_ROLE() LIKE '%reader%';",
+    );
+
+    shop.ask(None, &["GRANT writer TO `the reader`"]);
+    assert_needs_flag(shop, &tester, "other databases: shop. It runs as this user");
+    shop.ask(None, &["DROP ROLE `the reader`, writer"]);
 }
 
 fn logs_in_under_an_audit(shop: &Shop) {
@@ -224,6 +245,10 @@ fn postgresql_confines_a_script() {
     assert_refused(&shop.url_of_li(), &own_setting, BY_THE_TEXT);
     assert_eq!(state(&shop, &POSTGRESQL_STATE), before);
     follow_advice(&shop, &told, "fresh");
+
+    shop.ask(None, &["CREATE ROLE boss SUPERUSER ROLE li"]);
+    assert_needs_flag(&shop, &shop.url_of_li(), "It runs as this user");
+    shop.ask(None, &["DROP ROLE boss"]);
 
     keeps_the_settings_of_the_user_and_the_database(&shop);
 }

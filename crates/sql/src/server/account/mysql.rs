@@ -41,6 +41,11 @@ const CHANGING_PRIVILEGES: [&str; 11] = [
     "UPDATE",
 ];
 
+/// MariaDB also lists the roles of those roles, which `SET ROLE` doesn't take.
+const GRANTED_ROLES: &str = "
+    SELECT QUOTE(role_name) FROM information_schema.applicable_roles
+    WHERE grantee = CURRENT_USER() OR VERSION() NOT LIKE '%MariaDB%'";
+
 /// MySQL's error for a statement that it has parsed, but can't prepare.
 const NOT_PREPARABLE: Value = Value::Integer(1295);
 
@@ -103,24 +108,12 @@ impl Accounts for Mysql {
         administrator.ask(&format!("DROP USER IF EXISTS {}", account.sql)).map(drop)
     }
 
-    /// Only databases with tables or routines count, since MariaDB comes with an empty `test` that's open to all.
+    /// A script can take any role that its user has been granted, so each of those counts.
     fn exposed_databases(&self, session: &Session) -> Result<Vec<String>, ServerError> {
-        let patterns = match session.ask_texts("SHOW GRANTS") {
-            // With `--skip-grant-tables`, everybody has every right.
-            Err(ServerError::NoRight(_)) => vec!["%".to_owned()],
-            grants => grants?.iter().filter_map(|grant| changeable_pattern(grant)).collect(),
-        };
-
-        let mut names = BTreeSet::new();
-        for pattern in patterns {
-            let databases = session.ask_texts(&format!(
-                "SELECT name FROM (SELECT table_schema AS name FROM information_schema.tables
-                     UNION SELECT routine_schema FROM information_schema.routines) AS filled
-                 WHERE name LIKE {} ESCAPE '|' AND name NOT LIKE 'fencelab|_%' ESCAPE '|'
-                     AND name NOT IN ('information_schema', 'performance_schema', 'sys')",
-                literal(&pattern.replace('|', "||").replace('\\', "|"))
-            ))?;
-            names.extend(databases);
+        let mut names = changeable_databases(session)?;
+        for role in roles_to_try(session)? {
+            session.ask(&format!("SET ROLE {role}"))?;
+            names.extend(changeable_databases(session)?);
         }
         Ok(names.into_iter().collect())
     }
@@ -148,6 +141,50 @@ impl Accounts for Mysql {
         administrator.ask(&statement)?;
         Ok(true)
     }
+}
+
+/// Each as `SET ROLE` takes it. The last is what the session has now, so that it ends as it began.
+fn roles_to_try(session: &Session) -> Result<Vec<String>, ServerError> {
+    let granted = match session.ask_texts(GRANTED_ROLES) {
+        // There are no roles on MySQL 5.7, or with `--skip-grant-tables`.
+        Err(ServerError::Statement { .. } | ServerError::NoRight(_)) => Vec::new(),
+        roles => roles?,
+    };
+    if granted.is_empty() {
+        return Ok(granted);
+    }
+
+    // MariaDB has one role at a time. MySQL has any number, and lists them as SQL.
+    let is_mariadb = session.ask_texts("SELECT VERSION()")?.concat().contains("MariaDB");
+    let (mut roles, current) = if is_mariadb {
+        (granted, "SELECT IF(CURRENT_ROLE() IS NULL, 'NONE', QUOTE(CURRENT_ROLE()))")
+    } else {
+        (vec!["ALL".to_owned()], "SELECT CURRENT_ROLE()")
+    };
+    roles.extend(session.ask_texts(current)?);
+    Ok(roles)
+}
+
+/// Only databases with tables or routines count, since MariaDB comes with an empty `test` that's open to all.
+fn changeable_databases(session: &Session) -> Result<BTreeSet<String>, ServerError> {
+    let patterns = match session.ask_texts("SHOW GRANTS") {
+        // With `--skip-grant-tables`, everybody has every right.
+        Err(ServerError::NoRight(_)) => vec!["%".to_owned()],
+        grants => grants?.iter().filter_map(|grant| changeable_pattern(grant)).collect(),
+    };
+
+    let mut names = BTreeSet::new();
+    for pattern in patterns {
+        let databases = session.ask_texts(&format!(
+            "SELECT name FROM (SELECT table_schema AS name FROM information_schema.tables
+                 UNION SELECT routine_schema FROM information_schema.routines) AS filled
+             WHERE name LIKE {} ESCAPE '|' AND name NOT LIKE 'fencelab|_%' ESCAPE '|'
+                 AND name NOT IN ('information_schema', 'performance_schema', 'sys')",
+            literal(&pattern.replace('|', "||").replace('\\', "|"))
+        ))?;
+        names.extend(databases);
+    }
+    Ok(names)
 }
 
 fn grant_on_database(

@@ -34,10 +34,13 @@ const KEEP_USER_IN_PATH: &str = r#"
 /// Settings that only affect their own session, but are reserved for superusers.
 const HARMLESS_SETTINGS: [&str; 2] = ["deadlock_timeout", "session_replication_role"];
 
-/// No connection reaches another database's tables, but an owner can alter or drop the database.
+/// No connection reaches another database's tables, but an owner can alter or drop the database. So can a member of a
+/// superuser's role, after `SET ROLE`.
 const OWNED_DATABASES: &str = "
     SELECT datname::text FROM pg_database
-    WHERE pg_has_role(datdba, 'MEMBER') AND datname NOT LIKE 'fencelab\\_%' ORDER BY 1";
+    WHERE datname NOT LIKE 'fencelab\\_%' AND EXISTS (
+        SELECT FROM pg_roles WHERE pg_has_role(oid, 'MEMBER') AND (oid = datdba OR rolsuper))
+    ORDER BY 1";
 
 pub(super) struct Postgresql;
 
