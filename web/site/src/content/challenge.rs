@@ -78,6 +78,13 @@ fn unreadable(mistake: &Mistake, text: &str) -> Problem {
     })
 }
 
+fn take_unclear_comments(text: &mut String) -> Vec<Problem> {
+    let (rest, unclear) = without_unclear_comments(text);
+    let problems = unclear.iter().map(|own| unreadable(own, text).unproved_if(true)).collect();
+    *text = rest;
+    problems
+}
+
 impl ChallengeFile {
     /// Tries every order of the script and of each fix.
     ///
@@ -86,11 +93,10 @@ impl ChallengeFile {
     pub fn judge(mut self, id: &str, file: &Path) -> Result<Challenge, Problem> {
         let at = |path: &'static str| move |problem: Problem| problem.at(spot::of(file, path));
         let settings = self.settings().map_err(at("faults"))?;
-        let (sql, unclear) = without_unclear_comments(&self.sql);
-        let unclear = unclear.iter().map(|mistake| unreadable(mistake, &self.sql));
-        let unclear_comments =
-            unclear.map(|problem| at("sql")(problem.unproved_if(true))).collect();
-        self.sql = sql;
+        let mut unclear_comments: Vec<Problem> =
+            take_unclear_comments(&mut self.sql).into_iter().map(at("sql")).collect();
+        let in_further_data = self.further_data.iter_mut().flat_map(take_unclear_comments);
+        unclear_comments.extend(in_further_data.map(at("further_data")));
         let mut exercise = Exercise::parse(&self.sql)
             .map_err(|mistake| unreadable(&mistake, &self.sql))
             .map_err(at("sql"))?;

@@ -24,6 +24,8 @@ fn a_near_miss_of_a_special_comment_stays_a_remark_in_a_challenge_and_in_a_figur
         let folder = scratch("unclear-comment");
         let level = format!(
             "title = 't'\nstory = 's'\nmust = 'm'\nexplain = 'e'\nsql = '''\n{script}{ending}\n'''\n\
+             further_data = ['''\nINSERT INTO item VALUES (8, 5);\n-- worker A, B: id = 8\n\
+             -- result\nSELECT stock FROM item;{ending}\n''']\n\
              [[fixes]]\ntitle = 'f'\nscript = 'UPDATE item SET stock = stock - 1 WHERE id = :id;'\n"
         );
         put(&folder.join("lessons/levels/01-sql-stock.toml"), level);
@@ -34,7 +36,7 @@ fn a_near_miss_of_a_special_comment_stays_a_remark_in_a_challenge_and_in_a_figur
 
         let found = unproved(&folder);
         assert!(
-            found.len() == 2 && found.iter().all(|said| said.contains("-- never")),
+            found.len() == 3 && found.iter().all(|said| said.contains("-- never")),
             "{found:?}"
         );
         assert!(built(&folder)["en/01-first/index.html"].contains("<fencelab-connections"));
