@@ -39,6 +39,14 @@ impl Lesson {
         written.and_then(|ids| ids.question.as_ref()).unwrap_or(&question.id)
     }
 
+    /// Whether one of its questions is qualified because `owner` has the same id.
+    pub fn has_lost_id_to(&self, owner: &Self) -> bool {
+        self.written_ids.iter().any(|(id, written)| {
+            let name = written.question.as_ref();
+            name.is_some_and(|name| name != id && owner.written_ids.contains_key(name))
+        })
+    }
+
     fn change_question_id(&mut self, old: &str, new: &str) {
         for question in self.items_mut().filter(|question| question.id == old) {
             new.clone_into(&mut question.id);

@@ -13,7 +13,9 @@ pub fn of_book(book: &Book) -> Markup {
 /// For a lesson's own page, its embeds and its packages. A self-test also reads the one that it follows.
 pub fn of_lesson(lesson: &Lesson, book: &Book) -> Markup {
     let followed = book.self_tests().filter(|test| lesson.follows.as_ref() == Some(&test.id));
-    list(followed.chain([lesson]), book)
+    // A reader may have cards of theirs under this lesson's ids. Those have to move before this page reads them.
+    let namesakes = book.prose().map(|(_, page)| page).filter(|page| page.has_lost_id_to(lesson));
+    list(followed.chain(namesakes).chain([lesson]), book)
 }
 
 fn list<'a>(lessons: impl Iterator<Item = &'a Lesson>, book: &Book) -> Markup {

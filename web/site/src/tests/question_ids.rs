@@ -75,6 +75,9 @@ fn a_copy_of_the_first_lesson_has_questions_of_its_own_at_the_same_addresses() {
         ids(&site, "02-second"),
         [json!(["02-second-predict", "predict"]), json!(["02-second-break", "break"])]
     );
+    // The first lesson's page moves the cards that the second one may have had under its ids.
+    assert!(fingerprints(&site["en/01-first/index.html"])["02-second"].is_array());
+    assert!(fingerprints(&site["en/02-second/index.html"])["01-first"].is_null());
     assert!(site["en/embed/02-second/break/index.html"].contains("data-item=\"02-second-break\""));
     assert!(site["en/teach/index.html"].contains("02-second/break"));
 }
