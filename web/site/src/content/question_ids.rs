@@ -2,19 +2,7 @@
 
 use crate::content::lesson::Lesson;
 use fencelab_lesson::question::Question;
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    mem::take,
-};
-
-/// The ids that an author has written in one question of a block.
-pub struct WrittenIds {
-    pub question: Option<String>,
-    /// The id that the question's position gives it.
-    pub position: String,
-    /// Each with the letter that the option's position gives it.
-    pub options: BTreeMap<String, char>,
-}
+use std::{collections::BTreeSet, mem::take};
 
 /// Puts the lesson's name before an id in a block that another lesson has too, as after copying a lesson's folder. The
 /// review tells questions apart by their ids alone.

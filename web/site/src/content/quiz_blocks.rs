@@ -6,7 +6,6 @@ use crate::{
         memo::Memo,
         name,
         prose::{Prose, QuizSource},
-        question_ids::WrittenIds,
     },
     problem::Problem,
 };
@@ -29,6 +28,15 @@ pub struct BlockQuizzes<Text = Words> {
     pub places: BTreeMap<String, String>,
     /// By the question's id.
     pub written_ids: BTreeMap<String, WrittenIds>,
+}
+
+/// The ids that an author has written in one question of a block.
+pub struct WrittenIds {
+    pub question: Option<String>,
+    /// The id that the question's position gives it.
+    pub position: String,
+    /// Each with the letter that the option's position gives it.
+    pub options: BTreeMap<String, char>,
 }
 
 /// With two languages, each block is paired with the one in the same place of the other file. `prose` gets the warnings,
