@@ -34,8 +34,11 @@ fn verdict(text: &str) -> String {
 
 #[test]
 fn every_stored_timeline_keeps_its_verdict() {
-    let recorded: BTreeMap<String, ByName> =
-        serde_json::from_str(&stored("verdicts.json")).expect("it's JSON");
+    let by_release = |file: &str| -> BTreeMap<String, ByName> {
+        serde_json::from_str(&stored(file)).expect("it's JSON")
+    };
+    let mut recorded = by_release("verdicts.json");
+    recorded.extend(by_release("verdicts-887b4642.json"));
     let files = fs::read_dir(Path::new(STORED).join("timelines")).expect("it's there").count();
     assert!(files > 0);
     assert_eq!(recorded.len(), files, "a file in timelines/ has no verdicts");
