@@ -11,6 +11,7 @@ use crate::{
     server::{
         connection::ServerError,
         session::{Session, text},
+        vendor::vendor,
     },
 };
 use std::{collections::BTreeSet, ops::Range};
@@ -155,7 +156,7 @@ fn roles_to_try(session: &Session) -> Result<Vec<String>, ServerError> {
     }
 
     // MariaDB has one role at a time. MySQL has any number, and lists them as SQL.
-    let is_mariadb = session.ask_texts("SELECT VERSION()")?.concat().contains("MariaDB");
+    let is_mariadb = vendor(Dialect::Mysql).name(session)?.starts_with("MariaDB");
     let (mut roles, current) = if is_mariadb {
         (granted, "SELECT IF(CURRENT_ROLE() IS NULL, 'NONE', QUOTE(CURRENT_ROLE()))")
     } else {
