@@ -14,53 +14,45 @@
 //! assert!(report.broken[0].text.ends_with("expect Sent = \"2\"\n"));
 //! ```
 
+//!
+//! # For maintainers
+//!
+//! Each stage uses only those above it.
+//!
+//! | stage | turns | into |
+//! |---|---|---|
+//! | `search` | any model | the paths that violate its properties |
+//! | `scenario` | a program or a timeline | each client's steps, without times |
+//! | `model` | a scenario | states and moves, which the simulator runs |
+//! | `timed` | that model | a timed automaton, whose orders fit the lengths of leases and jobs |
+//! | `findings` | | the types of an answer |
+//! | `example` | a path | a timeline that the simulator has confirmed |
+//! | `game` | a player's actions | a path |
+//! | `answer` | a text | its [`Report`] |
+//! | `remedy` | a broken text | the smallest change that is safe |
+
 mod answer;
-mod as_program;
-mod denial;
 mod example;
-mod fault_kind;
-mod find;
-mod from_read;
+mod findings;
 #[doc(hidden)]
 pub mod game;
-mod gentlest;
-mod intern;
-mod marks;
 mod model;
-mod near;
-mod options;
-mod pace;
-mod policies;
-mod print;
-mod relax;
 mod remedy;
-mod report;
-mod risk;
-mod scaled;
 mod scenario;
 #[doc(hidden)]
 pub mod search;
-mod simplest;
-mod subject;
 mod timed;
-mod timed_coverage;
-mod timers;
-mod transition;
 
-pub use answer::{Answer, Finding, Near, Problem, Reason, Report};
-pub(crate) use answer::{ForeignRelease, Slip};
-pub use fault_kind::FaultKind;
-pub use options::{Explorer, Options};
-pub use policies::{PolicyReport, policy_reports};
+pub use answer::{Explorer, PolicyReport, policy_reports, report};
+pub(crate) use findings::Slip;
+pub use findings::{Answer, Caveat, Finding, Near, Problem, Reason, Report};
 pub(crate) use remedy::{Measure, RemedyChange};
-pub use report::report;
+pub use scenario::{FaultKind, Options};
 
 #[doc(hidden)]
 pub use {
-    answer::{Bound, IgnoredDenial, OpenLine},
-    as_program::program_of,
-    options::{Reductions, STATES_MAX},
+    answer::{own_order, program_of},
+    findings::{Bound, OpenLine, Risks},
     remedy::Remedy,
-    report::own_order,
-    risk::Risks,
+    scenario::{Reductions, STATES_MAX},
 };

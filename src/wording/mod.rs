@@ -3,6 +3,7 @@
 //! The two wordings of a sentence are written side by side, so that neither can be forgotten.
 //! Chinese text has no spaces between Chinese and Latin letters: pages add them with CSS.
 
+mod caveat;
 mod event;
 mod expectation;
 mod explored;

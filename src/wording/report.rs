@@ -2,6 +2,7 @@
 
 use super::{
     Lang,
+    caveat::caveat,
     explored::{assumed, can_go_wrong, does_no_harm, grouped, in_every_order, violated},
     fault_kinds, headline,
     judgement::kept,
@@ -9,8 +10,8 @@ use super::{
 };
 use crate::{
     explore::{
-        Answer, Bound, Explorer, FaultKind, Finding, ForeignRelease, OpenLine, Options, Problem,
-        Reason, Report, Slip,
+        Answer, Bound, Caveat, Explorer, FaultKind, Finding, OpenLine, Options, Problem, Reason,
+        Report, Slip,
     },
     printable::Printable,
     run::run,
@@ -60,67 +61,20 @@ fn faults_max(report: &Report) -> u8 {
 }
 
 fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
-    let mut sentences = Vec::new();
-    for lock in &report.stuck_after_crash {
-        let lock = report.cast.lock(*lock);
-        sentences.push(say!(lang,
-            zh: "{lock}永不过期，持有者一旦崩溃，锁就永远被占着，只能手动释放。",
-            en: "A holder's crash leaves {lock} held for ever: it never expires, so somebody has to free it by hand."));
-    }
+    // A lock that stays held for ever is worse than the verdict sounds, so it's said first.
+    let (before, after): (Vec<&Caveat>, Vec<&Caveat>) =
+        report.caveats.iter().partition(|caveat| matches!(caveat, Caveat::StuckAfterCrash(_)));
+    let worded = |one: &Caveat| caveat(one, &report.cast, lang);
+
+    let mut sentences: Vec<String> = before.into_iter().map(worded).collect();
     sentences.push(verdict_on(report, states, lang));
-    if let Some(release) = report.foreign_release.filter(|_| report.answer == Answer::Safe) {
-        sentences.push(foreign_release(release, report, lang));
-    }
-    if let Some(denial) = report.ignored_denial {
-        let client = report.cast.client(denial.client);
-        let line = denial.line + 1;
-        sentences.push(say!(lang,
-            zh: "{client}在第{line}行没拿到锁，却继续往下执行了。",
-            en: "{client} goes on after it was denied the lock on line {line}."));
-    }
-    if report.drops_short_pauses {
-        sentences.push(say!(lang,
-            zh: "没有假定暂停都很短：文本自己就有一次超过租约的暂停或延迟，并且造成了损害。",
-            en: "Short pauses weren't assumed: the text's own run does harm with a pause or a delay that outlasts a lease."));
-    }
+    sentences.extend(after.into_iter().map(worded));
     if report.needs_long_pause {
         sentences.push(say!(lang,
             zh: "只有暂停或消息延迟超过租约时才会这样。",
             en: "That takes a pause or a slow message that outlasts a lease."));
     }
-    let refusal = Problem::Property(Property::RightfulHolderRefused);
-    if report.reason == Some(Reason::NoLateWrite)
-        && report.possible.iter().any(|cause| cause.problem == refusal)
-    {
-        sentences.push(say!(lang,
-            zh: "不过存储会拒绝持锁者：是冲突，或是重试了已生效的写入。这不算损害，但客户端得处理。",
-            en: "But a store can reject the lock holder, for a conflict or for the retry of a write that was applied. That's no harm if the client copes."));
-    }
-    if report.accepts_no_write {
-        sentences.push(
-            say!(lang, zh: "但没有任何写入被接受过。", en: "But no write was ever accepted."),
-        );
-    }
-    if !report.unreached.is_empty() {
-        let lines: Vec<_> = report.unreached.iter().map(|line| (line + 1).to_string()).collect();
-        let plural = if lines.len() == 1 { "" } else { "s" };
-        let lines = lines.join(pick!(lang, zh: "、", en: ", "));
-        sentences.push(say!(lang, zh: "没有哪种顺序执行到第{lines}行。", en: "No order reached line{plural} {lines}."));
-    }
     sentences.join(pick!(lang, zh: "", en: " "))
-}
-
-fn foreign_release(release: ForeignRelease, report: &Report, lang: Lang) -> String {
-    let ForeignRelease::InOwnRun { client, holder } = release else {
-        return say!(lang,
-            zh: "但`release unchecked`可能释放别人的锁。",
-            en: "But `release unchecked` can release another client's lock.");
-    };
-    let client = report.cast.client(client);
-    let holder = report.cast.client(holder);
-    say!(lang,
-        zh: "但{client}释放了{holder}的锁，{holder}就不再受锁保护了。",
-        en: "But {client} releases {holder}'s lock, which then no longer protects {holder}.")
 }
 
 /// If the first example's job ran twice only by its name, one run after the other: what a name means.
@@ -246,7 +200,10 @@ fn safe(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let only = if has_every_kind { &[] } else { &report.fault_kinds[..] };
     let faults = faults_max(report);
     let safe = in_every_order(&Options { faults, ..report.options }, states, only, lang);
-    if report.goals.is_empty() && report.foreign_release.is_some() {
+    let is_foreign_release = |caveat: &Caveat| {
+        matches!(caveat, Caveat::ForeignRelease { .. } | Caveat::ForeignReleasePossible)
+    };
+    if report.goals.is_empty() && report.caveats.iter().any(is_foreign_release) {
         return say!(lang, zh: "{safe}：不会丢写入，也不会重复执行。", en: "{safe}: nothing is lost or done twice.");
     }
     if report.goals.is_empty() {

@@ -309,7 +309,7 @@ fn a_safe_answer_says_what_no_order_has_exercised() {
     let locked_out =
         "read S; if value > 0: write +1 to T; write \"x\" to S; if accepted: write +2 to T";
     let report = tried(&program(&format!("{scene}\nalways T = 0"), locked_out));
-    assert_eq!((report.answer, &*report.unreached), (Safe, [6, 8].as_slice()));
+    assert_eq!((report.answer, report.unreached()), (Safe, [6, 8].as_slice()));
     let [en, zh] = [Lang::En, Lang::Zh].map(|lang| words::answer(&report, lang));
     assert!(en.ends_with("But no write was ever accepted. No order reached lines 7, 9."), "{en}");
     assert!(zh.ends_with("但没有任何写入被接受过。没有哪种顺序执行到第7、9行。"), "{zh}");
@@ -317,13 +317,13 @@ fn a_safe_answer_says_what_no_order_has_exercised() {
     // Only B gets there, and only in the second round.
     let second = "repeat 2:\n    read\n    if value = 3: write +0\n    write +1";
     let report = tried(&program("store S\nalways S >= 0", second));
-    assert!(report.answer == Safe && report.unreached.is_empty() && !report.accepts_no_write);
+    assert!(report.answer == Safe && report.caveats.is_empty());
 
     // Any of them may be the one that comes late.
     let block = |name| format!("worker {name}:\n  try acquire\n  if denied: write +1\n");
     let alike = ["A", "B", "C"].map(block).concat();
     let report = tried(&format!("lock L\nstore S\n{alike}always S >= 0"));
-    assert_eq!((report.answer, report.unreached), (Safe, Vec::new()));
+    assert_eq!((report.answer, report.caveats), (Safe, Vec::new()));
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! Which example the explorer shows, and what its answer says about it.
 
 use fencelab::{
-    explore::{Answer, Explorer, FaultKind, Finding, Options, Problem, Reason, Report, report},
+    explore::{
+        Answer, Caveat, Explorer, FaultKind, Finding, Options, Problem, Reason, Report, report,
+    },
     run,
     sim::EventKind,
     timeline::{ast::Property, parse},
@@ -238,7 +240,7 @@ fn eight_fenced_workers_get_an_answer() {
     let text = include_str!("../cases/programs/four-workers.safe.tl")
         .replace("A, B, C, D", "A, B, C, D, E, F, G, H");
     let report = tried(&text);
-    assert_eq!((report.answer, report.unreached), (Answer::Safe, Vec::new()));
+    assert_eq!((report.answer, report.caveats), (Answer::Safe, Vec::new()));
 }
 
 #[test]
@@ -295,10 +297,10 @@ fn harm_is_listed_where_goals_decide() {
 fn a_line_that_durations_make_unreachable_is_listed() {
     let text = include_str!("../cases/answers/vacuous-without-warning.tl");
     let report = tried(text);
-    assert_eq!((report.unreached, report.accepts_no_write), (vec![8], true));
+    assert_eq!(report.caveats, [Caveat::NoWriteAccepted, Caveat::Unreached(vec![8])]);
     let in_time = tried(&text.replace("16s", "6s").replace(">= 0", ">= -2"));
     assert_eq!(in_time.answer, Answer::Safe);
-    assert_eq!((in_time.unreached, in_time.accepts_no_write), (Vec::new(), false));
+    assert_eq!(in_time.caveats, []);
 }
 
 #[test]

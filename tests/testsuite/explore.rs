@@ -166,7 +166,7 @@ fn a_search_that_was_stopped_proves_nothing() {
 fn the_explorer_and_the_simulator_agree_on_every_fixture() {
     for (name, text) in FOLDERS.into_iter().flat_map(fixtures) {
         let parsed = parse(&text);
-        assert_eq!(own_order(&parsed, &run(&parsed.timeline)), Ok(violated(&text)), "{name}");
+        assert_eq!(own_order(&parsed, &run(&parsed.timeline)), Some(violated(&text)), "{name}");
         for (faults, states_max) in [(0, 5_000), (1, 1_000)] {
             let report = tried(&text, Options { faults, states_max, ..Options::default() });
             assert!(report.answer != Answer::Stopped || report.states > states_max, "{name}");

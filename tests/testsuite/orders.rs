@@ -45,10 +45,10 @@ fn violated(run: &Run) -> Vec<Property> {
 /// Whether the search of this text finds all that this run violates, without the help of any run.
 fn finds(text: &str, run: &Run) -> Result<bool, String> {
     match own_order(&parse(text), run) {
-        Ok(found) if found != violated(run) => {
+        Some(found) if found != violated(run) => {
             Err(format!("only {found:?} of {:?} in\n{text}", violated(run)))
         }
-        found => Ok(found.is_ok_and(|it| !it.is_empty())),
+        found => Ok(found.is_some_and(|it| !it.is_empty())),
     }
 }
 

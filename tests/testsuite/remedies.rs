@@ -18,7 +18,7 @@ fn offered(text: &str, options: Options) -> Option<(String, String)> {
     let remedy = explorer.remedy(&parse(text), go_on)?;
     let after = explorer.report(&parse(&remedy.text), go_on).expect("the fix is readable");
     assert_eq!(after.answer, Answer::Safe, "{}", remedy.text);
-    assert!(after.unreached.is_empty(), "{}", remedy.text);
+    assert!(after.unreached().is_empty(), "{}", remedy.text);
     assert!(after.goals.starts_with(&before.goals), "{}", remedy.text);
 
     let sentence = wording::remedy(&remedy, &before.cast, Lang::En);

@@ -1,150 +1,213 @@
-//! The pauses that make a client as slow as an order needs it to be.
+//! The pauses that make a client as slow as a schedule needs it to be.
+//!
+//! A timeline's client could simply have its next line later. But a reader would ask what it was waiting for, and a
+//! watchdog would go on renewing. So a client gets a `pause` wherever it loses something by waiting.
 
-use super::times::Order;
+use super::{path::TransitionId, schedule::Schedule};
 use crate::{
-    explore::{model::Kind, scenario::Step, timers::Timer, transition::Transition},
+    explore::{
+        model::{Actor, Kind},
+        scenario::{Scenario, Step},
+        timed::{Timer, Transition},
+    },
+    ids::{ClientId, LockId},
     sim::{Change, EventKind, Task},
     time::Ms,
 };
 
-/// The time between two moves of a client, which may have a pause.
-pub(super) struct Wait {
-    /// The move before it.
-    pub(super) after: usize,
-    /// The move behind it, or else the number of moves.
-    pub(super) until: usize,
-    pub(super) from: Ms,
-    pub(super) paused: Ms,
+/// How freely an example uses pauses.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Pausing {
+    WhereNeeded,
+    /// A client is paused whenever it does nothing. It then can't notice that its lease is over, which some paths need.
+    WheneverIdle,
 }
 
-/// Whether this client has to run for this move.
-fn needs(transition: &Transition, client: usize) -> bool {
-    let hears =
-        |it: &Change| matches!(it, Change::Belief { client: who, .. } if who.index() == client);
-    let is_own = match transition.task {
+/// The stretch of a path between two transitions for which a client has to run.
+#[derive(Clone, Copy)]
+pub(super) struct Idle {
+    pub(super) after: TransitionId,
+    /// The client's next transition, or else the end of the path.
+    pub(super) until: TransitionId,
+}
+
+/// A client's pause within an idle stretch.
+pub(super) struct Pause {
+    pub(super) idle: Idle,
+    pub(super) start: Ms,
+    pub(super) length: Ms,
+}
+
+impl Pause {
+    pub(super) fn end(&self) -> Ms {
+        self.start.plus(self.length)
+    }
+}
+
+/// The pauses of one client, in order.
+pub(super) fn pauses(schedule: &Schedule, client: ClientId, pausing: Pausing) -> Vec<Pause> {
+    let path = schedule.path;
+
+    // Each idle stretch gets a pause, most of them of no length, so that a job can make any of them longer.
+    let mut pauses = Vec::new();
+    for after in path.ids().filter(|id| needs_running(&path[*id], client)) {
+        if path.actor_after(after, client).client.machine.runs() {
+            let until = path.find_from(after.next(), |later| needs_running(later, client));
+            pauses.push(pause_in(schedule, client, Idle { after, until }, pausing));
+        }
+    }
+
+    for start in path.ids() {
+        for event in &path[start].events {
+            if let EventKind::JobStarted { client: worker, until: length, .. } = event.kind
+                && worker == client
+            {
+                let step = event.line.unwrap_or_default() as usize;
+                stretch_job(schedule, client, &StartedJob { start, step, length }, &mut pauses);
+            }
+        }
+    }
+
+    pauses.retain(|pause| pause.length > Ms::ZERO);
+    pauses
+}
+
+/// Whether a client can't be paused during this transition, because it acts, gets an answer or learns about its lease.
+fn needs_running(transition: &Transition, client: ClientId) -> bool {
+    // A client doesn't wait for a duplicate or a forwarded write, and loses its place in a queue by doing nothing.
+    let is_awaited = match transition.task {
         Some(Task::Arrive { request, .. } | Task::Apply { request, .. }) => {
             !request.copy && !request.forwarded
         }
         Some(Task::Ask(request)) => !request.copy,
         _ => !matches!(transition.made.kind, Kind::Lapse(_)),
     };
-    is_own && transition.made.actor == Some(client)
-        || transition.events.iter().any(|it| it.changes.iter().any(hears))
+    let acts = is_awaited && transition.made.actor == Some(client.index());
+
+    let mut changes = transition.events.iter().flat_map(|event| &event.changes);
+    let learns = changes
+        .any(|change| matches!(*change, Change::Belief { client: own, .. } if own == client));
+    acts || learns
 }
 
-impl Order<'_> {
-    /// `times` has one more entry than there are moves: the end. With `always`, the client is paused whenever it does
-    /// nothing, so it never looks at its clock.
-    pub(super) fn pauses(&self, client: usize, times: &[Ms], unit: Ms, always: bool) -> Vec<Wait> {
-        let own: Vec<_> = (0..self.transitions.len())
-            .filter(|it| needs(&self.transitions[*it], client))
-            .collect();
-        let ends = own.iter().skip(1).copied().chain([self.transitions.len()]);
-        let mut waits: Vec<Wait> = Vec::new();
-        for (after, until) in own.iter().copied().zip(ends) {
-            if self.world.actor(&self.transitions[after].after, client).client.machine.runs() {
-                waits.push(self.wait(client, (after, until), times, unit, always));
-            }
-        }
-        for (start, transition) in self.transitions.iter().enumerate() {
-            for event in &transition.events {
-                if let EventKind::JobStarted { client: who, until: length, .. } = event.kind
-                    && who.index() == client
-                {
-                    self.stretch(
-                        client,
-                        (start, event.line.unwrap_or_default() as usize, length),
-                        times,
-                        &mut waits,
-                    );
-                }
-            }
-        }
-        waits.retain(|it| it.paused > Ms::ZERO);
-        waits
+/// The pause that explains why a client loses its lease, or its place in a queue, while it's idle.
+fn pause_in(schedule: &Schedule, client: ClientId, idle: Idle, pausing: Pausing) -> Pause {
+    let Schedule { path, times, timing } = schedule;
+    let scenario = path.scenario();
+    let actor = path.actor_after(idle.after, client);
+    let pause = |start: Ms, end: Ms| Pause { idle, start, length: end.minus(start) };
+    let expiry = unexplained_expiry(schedule, client, idle);
+    let is_always_paused = pausing == Pausing::WheneverIdle;
+
+    // A `wait` explains its own length, so the pause covers only the rest. But a worker that merely waits would see its
+    // lease end, and skip a job that it does `while held`.
+    let must_not_notice = is_always_paused && !scenario.scripts[actor.index].stops_with.is_empty();
+    if actor.sleeps
+        && !must_not_notice
+        && let Some(length) = actor.next_step(scenario).and_then(Step::wait)
+    {
+        let wait_end = times[idle.after].plus(length);
+        let expires_later = expiry.is_some_and(|expiry| wait_end < expiry);
+        return pause(wait_end, if expires_later { times[idle.until] } else { wait_end });
     }
 
-    /// A client is paused if it loses its lease or its place in a queue before its next step.
-    fn wait(
-        &self,
-        client: usize,
-        (after, until): (usize, usize),
-        times: &[Ms],
-        unit: Ms,
-        always: bool,
-    ) -> Wait {
-        let (scenario, actor) =
-            (self.world.rules.scenario, self.world.actor(&self.transitions[after].after, client));
-        let jobs = actor.pending.iter().filter_map(|it| scenario.steps[it.line()].job());
-        let watches = |lock| {
-            jobs.clone().any(|job| job.while_held && job.lock == Some(lock))
-                || actor.pending.iter().any(|task| scenario.keeps_alive(task.line()) == Some(lock))
-        };
-        let could_go_on = !actor.waits(scenario)
-            && actor.next_op(scenario).is_some()
-            && actor.wants(scenario).is_none()
-            && jobs.clone().next().is_none()
-            || actor.pending.iter().any(|it| matches!(it, Task::GuardedWrite(..)));
-        let meanwhile = &self.transitions[after + 1..until];
-        let lapses = meanwhile
-            .iter()
-            .any(|it| matches!(it.ends, Some(Timer::Place(who, _)) if who == client));
-        let needs_pause = |kind| {
-            matches!(kind, EventKind::LeaseExpired { client: holder, lock, .. }
-                if holder.index() == client && (could_go_on || watches(lock)))
-        };
-        let expiry = meanwhile
-            .iter()
-            .position(|transition| !transition.by_clock && transition.has(needs_pause));
-        let expiry = expiry.map(|place| times[after + 1 + place]);
-        let expiry = expiry.filter(|_| !self.world.rules.options.lasts());
-        // A worker that only waits would see its lease end, and skip a job that it does `while held`.
-        let must_not_notice = always && !scenario.scripts[client].stops_with.is_empty();
-        if actor.sleeps
-            && !must_not_notice
-            && let Some(length) = actor.next_step(scenario).and_then(Step::wait)
-        {
-            let from = times[after].plus(length);
-            let to = if expiry.is_some_and(|expiry| from < expiry) { times[until] } else { from };
-            return Wait { after, until, from, paused: to.minus(from) };
-        }
-        let later = times[after].plus(unit);
-        let is_in_time = expiry.is_some_and(|it| later < it)
-            && jobs
-                .clone()
-                .all(|it| unit < it.renewing.unwrap_or(it.length).value.min(it.length.value));
-        let from = if is_in_time && !lapses && !always { later } else { times[after] };
-        let ends_job =
-            self.transitions.get(until).is_some_and(|it| matches!(it.ends, Some(Timer::Job(_))));
-        let to = match expiry {
-            Some(expiry) if ends_job => expiry,
-            _ if !ends_job && (always || lapses || expiry.is_some()) => times[until],
-            _ => from,
-        };
-        Wait { after, until, from, paused: to.minus(from) }
+    let mut meanwhile = idle.after.next().up_to(idle.until);
+    let loses_place = meanwhile
+        .any(|id| matches!(path[id].ends, Some(Timer::Place(own, _)) if own == actor.index));
+    let is_paused_throughout = is_always_paused || loses_place;
+
+    // A pause is easier to read if it begins a little after the line before it, provided that this changes nothing.
+    let spaced_start = times[idle.after].plus(timing.spacing);
+    let has_room = expiry.is_some_and(|expiry| spaced_start < expiry)
+        && !has_job_event_within(actor, scenario, timing.spacing);
+    let start = if has_room && !is_paused_throughout { spaced_start } else { times[idle.after] };
+
+    // A job needs time to run before its end, so the client has to be awake again when the lease has expired.
+    let ends_job =
+        path.get(idle.until).is_some_and(|next| matches!(next.ends, Some(Timer::Job(_))));
+    let end = if ends_job {
+        expiry.unwrap_or(start)
+    } else if is_paused_throughout || expiry.is_some() {
+        times[idle.until]
+    } else {
+        start
+    };
+    pause(start, end)
+}
+
+/// When the client's lease expires during an idle stretch, if only a pause can account for that.
+fn unexplained_expiry(schedule: &Schedule, client: ClientId, idle: Idle) -> Option<Ms> {
+    let path = schedule.path;
+    // With short pauses, a lease expires only if jobs or waits have used it up.
+    if path.world.rules.options.lasts() {
+        return None;
     }
 
-    /// Adds pauses until a job takes as long as it does in the order.
-    fn stretch(
-        &self,
-        client: usize,
-        (start, step, length): (usize, usize, Ms),
-        times: &[Ms],
-        waits: &mut [Wait],
-    ) {
-        let is_over = |it: &usize| {
-            !self.world.actor(&self.transitions[*it].after, client).client.works_on(step)
-        };
-        let end = (start..self.transitions.len()).find(is_over).unwrap_or(self.transitions.len());
-        let is_stopped =
-            self.transitions.get(end).is_some_and(|it| it.ends != Some(Timer::Job(step)));
-        let during = |it: &Wait| start <= it.after && it.until <= end;
-        let taken =
-            waits.iter().filter(|it| during(it)).fold(length, |sum, it| sum.plus(it.paused));
-        let mut missing = times[end].plus(Ms(is_stopped.into())).minus(times[start]).minus(taken);
-        for wait in waits.iter_mut().filter(|it| during(it)) {
-            let more = missing.min(times[wait.until].minus(wait.from).minus(wait.paused));
-            (wait.paused, missing) = (wait.paused.plus(more), missing.minus(more));
+    let scenario = path.scenario();
+    let actor = path.actor_after(idle.after, client);
+    let needs_pause = |kind| match kind {
+        EventKind::LeaseExpired { client: holder, lock, .. } if holder == client => {
+            could_go_on(actor, scenario) || watches_lease(actor, scenario, lock)
         }
+        _ => false,
+    };
+    let mut meanwhile = idle.after.next().up_to(idle.until);
+    let expiry = meanwhile.find(|id| !path[*id].by_clock && path[*id].has(needs_pause))?;
+    Some(schedule.times[expiry])
+}
+
+/// Whether a client has something to do, and nothing keeps it from doing that at once.
+fn could_go_on(actor: &Actor, scenario: &Scenario) -> bool {
+    let is_between_check_and_write =
+        actor.pending.iter().any(|task| matches!(task, Task::GuardedWrite(..)));
+    let is_held_up = actor.waits(scenario)
+        || actor.wants(scenario).is_some()
+        || actor.jobs(scenario).next().is_some();
+    let has_next_step = actor.next_op(scenario).is_some();
+    is_between_check_and_write || (has_next_step && !is_held_up)
+}
+
+/// Whether one of a client's jobs would renew this lease, or stop at its end.
+fn watches_lease(actor: &Actor, scenario: &Scenario, lock: LockId) -> bool {
+    let stops = actor.jobs(scenario).any(|job| job.while_held && job.lock == Some(lock));
+    let renews = actor.pending.iter().any(|task| scenario.keeps_alive(task.line()) == Some(lock));
+    stops || renews
+}
+
+/// Whether one of a client's jobs could end, or renew its lease, within this time.
+fn has_job_event_within(actor: &Actor, scenario: &Scenario, time: Ms) -> bool {
+    actor.jobs(scenario).any(|job| {
+        job.length.value <= time || job.renewing.is_some_and(|interval| interval.value <= time)
+    })
+}
+
+struct StartedJob {
+    start: TransitionId,
+    step: usize,
+    length: Ms,
+}
+
+/// A job has a fixed length, so it ends later only if its client is paused. Makes the pauses during a job longer until
+/// the job ends when the schedule says.
+fn stretch_job(schedule: &Schedule, client: ClientId, job: &StartedJob, pauses: &mut [Pause]) {
+    let Schedule { path, times, .. } = schedule;
+    let is_over = |id: &TransitionId| !path.actor_after(*id, client).client.works_on(job.step);
+    let end = job.start.up_to(path.end()).find(is_over).unwrap_or(path.end());
+
+    // A job that is stopped, by a crash for example, must still have work left then.
+    let is_stopped = path.get(end).is_some_and(|last| last.ends != Some(Timer::Job(job.step)));
+    let job_end = if is_stopped { times[end].plus(Ms(1)) } else { times[end] };
+
+    let is_during_job = |pause: &Pause| job.start <= pause.idle.after && pause.idle.until <= end;
+    let mut missing = job_end.minus(times[job.start]).minus(job.length);
+    for pause in pauses.iter().filter(|pause| is_during_job(pause)) {
+        missing = missing.minus(pause.length);
+    }
+
+    for pause in pauses.iter_mut().filter(|pause| is_during_job(pause)) {
+        let room = times[pause.idle.until].minus(pause.start).minus(pause.length);
+        let added = missing.min(room);
+        pause.length = pause.length.plus(added);
+        missing = missing.minus(added);
     }
 }

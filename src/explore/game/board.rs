@@ -6,10 +6,9 @@ use super::{
 };
 use crate::{
     explore::{
-        model::{Choice, Kind, Mishap, Pending, World},
-        pace::Pace,
-        search::{Marks, Model},
-        timed::Timed,
+        model::{Choice, Kind, Mishap, ModelProperty, Pending, PropertySet, World},
+        search::Model,
+        timed::{Pace, Timed},
     },
     sim::Task,
 };
@@ -29,8 +28,9 @@ const BROKEN: u32 = 1;
 impl<'w, 's> Board<'w, 's> {
     pub(super) fn new(world: &'w mut World<'s>, terms: &'w Terms) -> Self {
         let timed = Timed::new(world, Pace::Any);
-        let mut board = Self { state: timed.start(), timed, terms, choices: Vec::new() };
-        let is_broken = board.timed.marks(&board.state, false) & terms.stake.mark() != 0;
+        let mut board = Self { state: timed.init_state(), timed, terms, choices: Vec::new() };
+        let is_broken =
+            board.timed.violated_in(&board.state, false).contains(terms.stake.property());
         board.state.push(is_broken.into());
         board
     }
@@ -74,9 +74,9 @@ impl<'w, 's> Board<'w, 's> {
     }
 
     pub(super) fn possible(&mut self) -> Vec<Action> {
-        let (state, mut actions) = (self.start(), Vec::new());
+        let (state, mut actions) = (self.init_state(), Vec::new());
         self.actions(&state, &mut actions);
-        actions.retain(|action| self.next(&mut state.clone(), *action).is_some());
+        actions.retain(|action| self.next_state(&mut state.clone(), *action).is_some());
         actions
     }
 
@@ -90,17 +90,19 @@ impl<'w, 's> Board<'w, 's> {
         let mut next = Some(self.find(state, worker, |kind, task| {
             matches!(kind, Kind::Step | Kind::Pass(..)) || matches!(task, Some(Task::EndJob { .. }))
         })?);
-        let (mut choices, mut marks) = (Vec::new(), 0);
+        let mut choices = Vec::new();
+        let mut violated = PropertySet::EMPTY;
         while let Some(choice) = next {
-            marks |= self.timed.next(state, choice)?;
+            violated |= self.timed.next_state(state, choice)?;
             choices.push(choice);
             next = self.delivery(state, worker, &mut mishap);
         }
         let world = &self.timed.world;
         let scenario = world.rules.scenario;
-        let is_end =
-            (0..scenario.scripts.len()).all(|it| world.actor(&state[1..], it).is_over(scenario));
-        *broken = ((marks | self.timed.marks(state, is_end)) & self.terms.stake.mark() != 0).into();
+        let is_end = (0..scenario.scripts.len())
+            .all(|it| world.actor(Timed::location(state), it).is_over(scenario));
+        violated |= self.timed.violated_in(state, is_end);
+        *broken = violated.contains(self.terms.stake.property()).into();
         mishap.is_none().then_some(choices)
     }
 
@@ -134,7 +136,7 @@ impl<'w, 's> Board<'w, 's> {
             let next = world.move_of(*choice);
             let task = match (next.kind, next.actor) {
                 (Kind::Pending(place, _), Some(it)) => {
-                    world.actor(&state[1..], it).pending.get(place)
+                    world.actor(Timed::location(state), it).pending.get(place)
                 }
                 _ => None,
             };
@@ -145,8 +147,9 @@ impl<'w, 's> Board<'w, 's> {
 
 impl Model for Board<'_, '_> {
     type Action = Action;
+    type Property = ModelProperty;
 
-    fn start(&self) -> Vec<u32> {
+    fn init_state(&self) -> Vec<u32> {
         self.state.clone()
     }
 
@@ -161,16 +164,20 @@ impl Model for Board<'_, '_> {
         actions.extend(self.terms.faults.iter().flat_map(fail));
     }
 
-    fn next(&mut self, state: &mut [u32], action: Action) -> Option<Marks> {
-        self.make(state, action).map(|_| 0)
+    fn next_state(&mut self, state: &mut [u32], action: Action) -> Option<PropertySet> {
+        self.make(state, action).map(|_| PropertySet::EMPTY)
     }
 
     fn is_fault(&self, action: Action) -> bool {
         matches!(action, Action::Fail(..))
     }
 
-    fn marks(&self, state: &[u32], _: bool) -> Marks {
-        if state.last() == Some(&BROKEN) { self.terms.stake.mark() } else { 0 }
+    fn violated_in(&self, state: &[u32], _: bool) -> PropertySet {
+        if state.last() == Some(&BROKEN) {
+            self.terms.stake.property().into()
+        } else {
+            PropertySet::EMPTY
+        }
     }
 
     fn bytes(&self) -> usize {

@@ -22,15 +22,12 @@ pub use position::{Doing, Position, WorkerState};
 pub use terms::{Stake, Terms};
 
 use super::{
-    answer::Answer,
-    example::example,
-    find::find,
-    intern::Interned,
-    model::{Choice, Rules, World},
-    options::Reductions,
-    pace::Pace,
-    scenario::{Scenario, of_program},
-    search::{Model, search},
+    example::{Wanted, confirmed_example, find},
+    findings::Answer,
+    model::{Choice, ModelProperty, PropertySet, Rules, World},
+    scenario::{Reductions, Scenario, of_program},
+    search::{Interned, Model, Search},
+    timed::Pace,
 };
 use crate::{
     program::{self, Program},
@@ -102,30 +99,24 @@ impl Game {
         self.after(schedule, |board| {
             let (choices, is_broken): (Vec<Choice>, _) =
                 (board.choices.concat(), board.is_broken());
-            let stake = self.terms.stake.mark();
+            let stake = self.terms.stake.property();
             choices.first()?;
-            let is_right = |marks| !is_broken || marks & stake != 0;
-            let example = example(board.timed.world, &choices, Pace::Any, is_right)?;
-            Some((example.text, example.last))
+            let is_right = |violated: PropertySet| !is_broken || violated.contains(stake);
+            let example = confirmed_example(board.timed.world, &choices, Pace::Any, is_right)?;
+            let last_time = example.last_time();
+            Some((example.text, last_time))
         })
     }
 
     /// The fewest further actions that break it. `None` if none do.
     #[must_use]
     pub fn shortest_break(&self, schedule: &[Action]) -> Option<Vec<Action>> {
-        self.after(schedule, |board| {
-            let (mut shortest, stake) = (None, self.terms.stake.mark());
-            search(
-                board,
-                (stake, POSITIONS_MAX),
-                &mut |_| ControlFlow::Continue(()),
-                |_, _, way| {
-                    shortest = Some(way.to_vec());
-                    stake
-                },
-            );
-            shortest
-        })
+        self.after(schedule, |board| self.search().shortest_path(board))
+    }
+
+    /// A search of the positions for one in which the game is broken.
+    fn search(&self) -> Search<ModelProperty> {
+        Search { wanted: self.terms.stake.property().into(), states_max: POSITIONS_MAX }
     }
 
     /// The explorer's answer about what's at stake. It also tries what a player can't, such as a message that's on its way
@@ -134,12 +125,14 @@ impl Game {
     pub fn answer(&self, states_max: u32) -> Answer {
         let mut world = self.world(Reductions::ALL);
         world.rules.options.states_max = states_max;
-        let stake = self.terms.stake.mark();
-        let found = find(&mut world, (stake, stake, 0), &mut |_| ControlFlow::Continue(()));
-        match found.ways.is_empty() {
-            false => Answer::Broken,
-            true if found.searched.complete && found.undecided == 0 => Answer::Safe,
-            true => Answer::Stopped,
+        let wanted = Wanted::only(self.terms.stake.property().into());
+        let found = find(&mut world, wanted, &mut |_| ControlFlow::Continue(()));
+        if !found.discoveries.is_empty() {
+            Answer::Broken
+        } else if found.searched.complete && found.undecided.is_empty() {
+            Answer::Safe
+        } else {
+            Answer::Stopped
         }
     }
 
@@ -203,7 +196,7 @@ impl Game {
     pub fn schedules(&self) -> Option<Vec<Vec<Action>>> {
         self.after(&[], |board| {
             let (mut seen, mut count, mut all) = (Interned::default(), 0, Vec::new());
-            let mut open = vec![(board.start(), Vec::new())];
+            let mut open = vec![(board.init_state(), Vec::new())];
             while let Some((state, schedule)) = open.pop() {
                 let (before, mut actions) = (open.len(), Vec::new());
                 if seen.number(state.clone()) == count {
@@ -213,7 +206,7 @@ impl Game {
                 // The last comes off the stack first. So the first worker's schedules reach every position that they can.
                 for action in actions.into_iter().rev() {
                     let mut next = state.clone();
-                    if board.next(&mut next, action).is_some() {
+                    if board.next_state(&mut next, action).is_some() {
                         open.push((next, [&schedule[..], &[action]].concat()));
                     }
                 }

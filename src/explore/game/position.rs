@@ -2,7 +2,7 @@
 
 use super::{action::Action, board::Board};
 use crate::{
-    explore::{search::Model, transition::Transition},
+    explore::{search::Model, timed::Transition},
     ids::{ClientId, LockId, RowId, StoreId, Value},
     lease::Grant,
     program::{Instruction, Program, Reply},
@@ -98,7 +98,7 @@ impl WorkerState {
         let (world, index) = (&board.timed.world, client.index());
         let (scenario, actor) = (world.rules.scenario, world.actor(board.world_state(), index));
         let has_job = actor.pending.iter().any(|task| matches!(task, Task::EndJob { .. }));
-        let line = next_line(board, &board.start(), index, program);
+        let line = next_line(board, &board.init_state(), index, program);
         let is_stuck = !board.is_broken() && !actions.contains(&Action::Step(index));
         let doing = match line {
             None => Doing::Done,

@@ -2,7 +2,10 @@
 
 use super::action::Fault;
 use crate::{
-    explore::{fault_kind::FaultKinds, marks, options::Options, search::Marks},
+    explore::{
+        model::ModelProperty,
+        scenario::{FaultKinds, Options},
+    },
     timeline::ast::Property,
 };
 
@@ -29,11 +32,11 @@ impl Stake {
         }
     }
 
-    pub(crate) fn mark(self) -> Marks {
+    pub(super) fn property(self) -> ModelProperty {
         match self {
-            Self::Goals => marks::GOAL,
-            Self::Property(property) => marks::of(property),
-            Self::ForeignRelease => marks::FOREIGN_RELEASE,
+            Self::Goals => ModelProperty::GoalMissed,
+            Self::Property(property) => ModelProperty::Verdict(property),
+            Self::ForeignRelease => ModelProperty::ForeignRelease,
         }
     }
 }

@@ -1,13 +1,15 @@
 //! Finds the lines at which a pause or a fault breaks a program.
 
-use super::{Action, Game, POSITIONS_MAX, board::Board, position::next_line};
+use super::{Action, Game, board::Board, position::next_line};
 use crate::{
-    explore::search::{Marks, Model, search},
+    explore::{
+        model::{ModelProperty, PropertySet},
+        search::Model,
+    },
     ids::LockId,
     program::Program,
     time::Ms,
 };
-use std::ops::ControlFlow;
 
 impl Game {
     /// The lines of the program, from 0, at which a pause or a fault breaks it. Empty if nothing does.
@@ -36,22 +38,10 @@ impl Game {
 
     /// Whether it breaks with expiries and faults only at this line or, for `None`, at no line.
     fn breaks_at(&self, line: Option<u32>) -> bool {
-        let stake = self.terms.stake.mark();
-        let found = self.after(&[], |board| {
-            let mut is_broken = false;
-            let mut model = AtLine { board, program: &self.program, line };
-            search(
-                &mut model,
-                (stake, POSITIONS_MAX),
-                &mut |_| ControlFlow::Continue(()),
-                |_, _, _| {
-                    is_broken = true;
-                    stake
-                },
-            );
-            Some(is_broken)
+        let path = self.after(&[], |board| {
+            self.search().shortest_path(&mut AtLine { board, program: &self.program, line })
         });
-        found == Some(true)
+        path.is_some()
     }
 
     /// Holds each worker at each of its lines, lets the other run as far as it can, and then finishes both.
@@ -61,7 +51,7 @@ impl Game {
             let mut schedule = Vec::new();
             loop {
                 let tried = self.after(&schedule, |board| {
-                    let line = next_line(board, &board.start(), held, &self.program)?;
+                    let line = next_line(board, &board.init_state(), held, &self.program)?;
                     for worker in [other, held, other] {
                         board.finish(worker);
                     }
@@ -79,7 +69,7 @@ impl Game {
     fn lines_needed_by(&self, schedule: &[Action]) -> Vec<u32> {
         let line_before = |place: usize| {
             self.after(&schedule[..place], |board| {
-                let state = board.start();
+                let state = board.init_state();
                 match (schedule[..place].last(), schedule[place]) {
                     (Some(Action::Step(last)), Action::Step(next)) if *last != next => {
                         next_line(board, &state, *last, &self.program)
@@ -114,9 +104,10 @@ struct AtLine<'b, 'w, 's> {
 
 impl Model for AtLine<'_, '_, '_> {
     type Action = Action;
+    type Property = ModelProperty;
 
-    fn start(&self) -> Vec<u32> {
-        self.board.start()
+    fn init_state(&self) -> Vec<u32> {
+        self.board.init_state()
     }
 
     fn actions(&self, state: &[u32], actions: &mut Vec<Action>) {
@@ -127,16 +118,16 @@ impl Model for AtLine<'_, '_, '_> {
         });
     }
 
-    fn next(&mut self, state: &mut [u32], action: Action) -> Option<Marks> {
-        self.board.next(state, action)
+    fn next_state(&mut self, state: &mut [u32], action: Action) -> Option<PropertySet> {
+        self.board.next_state(state, action)
     }
 
     fn is_fault(&self, action: Action) -> bool {
         self.board.is_fault(action)
     }
 
-    fn marks(&self, state: &[u32], is_end: bool) -> Marks {
-        self.board.marks(state, is_end)
+    fn violated_in(&self, state: &[u32], is_terminal: bool) -> PropertySet {
+        self.board.violated_in(state, is_terminal)
     }
 
     fn bytes(&self) -> usize {

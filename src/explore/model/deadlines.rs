@@ -1,7 +1,7 @@
 //! The moves in which a deadline passes, and the little that the model knows of time.
 
 use super::{
-    effect::Making,
+    making::Making,
     parts::{Actor, Rules, Service},
 };
 use crate::{

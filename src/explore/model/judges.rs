@@ -1,18 +1,18 @@
 //! The simulator's judges, by number. Each judges the same events in the same state only once.
 
-use super::parts::Rules;
+use super::{
+    parts::Rules,
+    property::{ModelProperty, PropertySet},
+};
 use crate::{
     explore::{
-        fault_kind::FaultKind,
-        intern::{Interned, NumberMap},
-        marks,
-        scenario::Step,
-        search::Marks,
+        scenario::{FaultKind, Step},
+        search::{Interned, NumberMap},
     },
     ids::{LockId, StoreId},
     lease::Grant,
     sim::Event,
-    timeline::ast::{Action, Property, Statement, StoreFault, Travel},
+    timeline::ast::{Action, Statement, StoreFault, Travel},
     verdict::{Forgets, Seen, Watch},
 };
 
@@ -29,35 +29,38 @@ pub(super) struct Judges {
     pub(super) grants: Interned<Vec<(LockId, Grant)>>,
     events: Interned<Vec<Event>>,
     /// By watch, events and grants.
-    judged: NumberMap<(u32, u32, u32), (u32, Marks)>,
+    judged: NumberMap<(u32, u32, u32), (u32, PropertySet)>,
     forgets: Forgets,
-    /// The marks that nobody wants to know about.
-    ignored: Marks,
-    /// By watch: none of its marks is wanted, so it stays as it was at the start.
+    /// The properties that somebody wants to know about.
+    tracked: PropertySet,
+    /// By watch: none of its properties is tracked, so it stays as it was at the start.
     rests: [bool; Watch::COUNT],
 }
 
 impl Judges {
     pub(super) fn new(rules: Rules) -> Self {
-        let mut judges = Self { forgets: forgets(rules), ..Self::default() };
+        let mut judges =
+            Self { forgets: forgets(rules), tracked: PropertySet::all(), ..Self::default() };
         judges.grants.number(Vec::new());
         judges.events.number(Vec::new());
         judges.first = Watch::all(&rules.scenario.timeline).map(|it| judges.watches.number(it));
         judges
     }
 
-    pub(super) fn ignore(&mut self, marks: Marks) {
-        if marks != self.ignored {
-            self.ignored = marks;
-            self.judged.clear();
-            self.rests = self.first.map(|watch| {
-                self.watches[watch].properties().iter().all(|property| is_among(*property, marks))
-            });
+    pub(super) fn track(&mut self, tracked: PropertySet) {
+        if tracked == self.tracked {
+            return;
         }
+        self.tracked = tracked;
+        self.judged.clear();
+        self.rests = self.first.map(|watch| {
+            let mut properties = self.watches[watch].properties().iter();
+            properties.all(|property| !tracked.intersects(PropertySet::of_judge(*property)))
+        });
     }
 
-    pub(super) fn ignores(&self, mark: Marks) -> bool {
-        self.ignored & mark != 0
+    pub(super) fn tracks(&self, property: ModelProperty) -> bool {
+        self.tracked.contains(property)
     }
 
     /// Shares out the events of a move.
@@ -69,33 +72,40 @@ impl Judges {
         })
     }
 
-    /// Shows each watch its events.
-    pub(super) fn judge(&mut self, watches: &mut [u32], events: Numbers, grants: u32) -> Marks {
-        let mut all = 0;
+    /// Shows each watch its events. Returns the tracked properties that those violate.
+    pub(super) fn judge(
+        &mut self,
+        watches: &mut [u32],
+        events: Numbers,
+        grants: u32,
+    ) -> PropertySet {
+        let mut all = PropertySet::EMPTY;
         for (place, (watch, events)) in watches.iter_mut().zip(events).enumerate() {
             if self.rests[place] {
                 *watch = self.first[place];
             } else if events != NONE {
                 let key = (*watch, events, if place == Watch::STORES { grants } else { NONE });
-                let (after, marks) =
+                let (after, violated) =
                     self.judged.get(&key).copied().unwrap_or_else(|| self.judge_anew(key));
-                (*watch, all) = (after, all | marks);
+                *watch = after;
+                all |= violated;
             }
         }
         all
     }
 
-    fn judge_anew(&mut self, key @ (watch, events, grants): (u32, u32, u32)) -> (u32, Marks) {
-        let (mut watch, mut all) = (self.watches[watch].clone(), 0);
+    fn judge_anew(&mut self, key @ (watch, events, grants): (u32, u32, u32)) -> (u32, PropertySet) {
+        let mut watch = self.watches[watch].clone();
+        let mut violated = PropertySet::EMPTY;
         watch.see(&self.events[events], &self.grants[grants], |seen| {
-            all |= match seen {
-                Seen::Violated(property) => marks::of(property),
-                Seen::LockedOut => marks::LOCKED_OUT,
+            violated |= match seen {
+                Seen::Violated(property) => ModelProperty::Verdict(property),
+                Seen::LockedOut => ModelProperty::LockedOut,
             }
         });
         watch.forget(&self.forgets);
-        watch.reset(|property| is_among(property, self.ignored));
-        let judged = (self.watches.number(watch), all & !self.ignored);
+        watch.reset(|property| !self.tracked.intersects(PropertySet::of_judge(property)));
+        let judged = (self.watches.number(watch), violated & self.tracked);
         self.judged.insert(key, judged);
         judged
     }
@@ -103,13 +113,6 @@ impl Judges {
     pub(super) fn bytes(&self) -> usize {
         self.watches.bytes + self.events.bytes + 24 * self.judged.capacity()
     }
-}
-
-/// Whether all that the judge of this property can find is among these marks.
-fn is_among(property: Property, all: Marks) -> bool {
-    let is_refusal = property == Property::RightfulHolderRefused;
-    let own = marks::of(property) | marks::when(is_refusal, marks::LOCKED_OUT);
-    all & own == own
 }
 
 /// What can't matter to the judges under these rules.

@@ -1,7 +1,7 @@
 //! The moves in which something that is pending happens, such as a write that reaches its store.
 
 use super::{
-    effect::Making,
+    making::Making,
     moves::Mishap,
     parts::{Pending, Rules},
 };

@@ -5,10 +5,7 @@ use super::{
     parts::{Actor, Pending, Rules, Service},
 };
 use crate::{
-    explore::{
-        fault_kind::FaultKind,
-        scenario::{Step, travel_of},
-    },
+    explore::scenario::{FaultKind, Step, travel_of},
     ids::{LockId, StoreId},
     lease::Deadline,
     program::Op,

@@ -1,16 +1,13 @@
 //! The parts of a state: each actor, the lock service and the stores.
 
 use crate::{
-    explore::{
-        fault_kind::{FaultKind, FaultKinds},
-        options::{Options, Reductions},
-        scenario::{Need, Scenario, Step},
-    },
+    explore::scenario::{FaultKind, FaultKinds, Need, Options, Reductions, Scenario, Step},
     ids::LockId,
     lease::LockImage,
     program::{Op, RunningWorker},
     sim::{ClientPart, EventId, LockPart, StorePart, Task},
     time::Ms,
+    timeline::ast::Job,
 };
 use litemap::LiteMap;
 
@@ -89,6 +86,11 @@ impl Actor {
 
     pub(crate) fn next_step<'s>(&self, scenario: &'s Scenario) -> Option<&'s Step> {
         scenario.steps.get(self.next_op(scenario)?.statement()?)
+    }
+
+    /// The job of each pending task that belongs to one.
+    pub(crate) fn jobs<'s>(&self, scenario: &'s Scenario) -> impl Iterator<Item = &'s Job> {
+        self.pending.iter().filter_map(|task| scenario.steps[task.line()].job())
     }
 
     pub(super) fn is_idle(&self) -> bool {

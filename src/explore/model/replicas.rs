@@ -2,7 +2,7 @@
 
 use super::parts::{Rules, Service};
 use crate::{
-    explore::fault_kind::FaultKind,
+    explore::scenario::FaultKind,
     ids::LockId,
     sim::{Event, EventKind, LockPart},
     time::Ms,

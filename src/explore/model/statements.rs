@@ -1,6 +1,6 @@
 //! The moves in which a client runs its next instruction, with or without an answer, or crashes before it.
 
-use super::{effect::Making, parts::Actor};
+use super::{making::Making, parts::Actor};
 use crate::{
     ids::{ClientId, LockId},
     program::{LockView, Op, Reply},

@@ -3,19 +3,16 @@
 use super::{
     clocks,
     coverage::Coverage,
-    effect::{Making, Touched},
     futile::{Futile, only_goes_forward},
     judges::{Judges, NONE, Numbers},
+    making::{Making, Touched},
     moves::{Kind, Move},
     notes::Notes,
     parts::{Actor, Rules, Service, Stores},
+    property::{ModelProperty, PropertySet},
 };
 use crate::{
-    explore::{
-        intern::{Interned, NumberMap},
-        marks::{self, when},
-        search::{Marks, Model},
-    },
+    explore::search::{Interned, Model, NumberMap},
     ids::{ClientId, LockId},
     sim::{ClientPart, Event, Place, StorePart, TaskRunner},
     store::FencedStore,
@@ -46,7 +43,7 @@ struct Effect {
     service: u32,
     stores: u32,
     events: Numbers,
-    marks: Marks,
+    violated: PropertySet,
     /// The lock of a write that reaches its store.
     writes_under: Option<LockId>,
 }
@@ -65,6 +62,11 @@ struct ServiceFacts {
     has_waiters: bool,
 }
 
+struct StoreFacts {
+    miss_goal_on_the_way: bool,
+    miss_goal_at_end: bool,
+}
+
 pub(crate) struct World<'s> {
     pub(crate) rules: Rules<'s>,
     pub(crate) coverage: Coverage,
@@ -75,8 +77,7 @@ pub(crate) struct World<'s> {
     services: Interned<Service>,
     service_facts: Vec<ServiceFacts>,
     stores: Interned<Stores>,
-    /// By stores: whether they violate a goal on the way, and at the end.
-    miss_goal: Vec<[bool; 2]>,
+    store_facts: Vec<StoreFacts>,
     judges: Judges,
     moves: Vec<Move>,
     /// By choice, the service and the stores if it touches them, and whether a fault may still be added.
@@ -98,7 +99,7 @@ impl<'s> World<'s> {
             services: Interned::default(),
             service_facts: Vec::new(),
             stores: Interned::default(),
-            miss_goal: Vec::new(),
+            store_facts: Vec::new(),
             judges: Judges::new(rules),
             moves: Vec::new(),
             effects: NumberMap::default(),
@@ -120,9 +121,9 @@ impl<'s> World<'s> {
         Self { start, ..world }
     }
 
-    /// From now on, nobody wants to know about these marks. So states that differ only in what their judges remember are equal.
-    pub(crate) fn ignore(&mut self, marks: Marks) {
-        self.judges.ignore(marks);
+    /// From now on, only these properties are wanted. States that differ only in what the other judges remember are equal.
+    pub(crate) fn track(&mut self, properties: PropertySet) {
+        self.judges.track(properties);
     }
 
     fn add_moves(&mut self, moves: Vec<Move>) -> Range<u32> {
@@ -160,14 +161,17 @@ impl<'s> World<'s> {
 
     fn number_stores(&mut self, stores: Stores) -> u32 {
         let number = self.stores.number(stores);
-        if number as usize == self.miss_goal.len() {
+        if number as usize == self.store_facts.len() {
             let (scenario, machines) = (self.rules.scenario, &self.stores[number].part.machines);
             let is_missed = |goal: &&Goal| {
                 let value = machines[goal.store.index()].row(goal.row).value;
                 !goal.comparison.holds(value, &scenario.timeline.cast)
             };
             let missed = || scenario.timeline.goals.iter().filter(is_missed);
-            self.miss_goal.push([missed().any(|it| it.always), missed().next().is_some()]);
+            self.store_facts.push(StoreFacts {
+                miss_goal_on_the_way: missed().any(|goal| goal.always),
+                miss_goal_at_end: missed().next().is_some(),
+            });
         }
         number
     }
@@ -225,7 +229,7 @@ impl<'s> World<'s> {
     /// Makes a move, and changes all parts of the state but the watches.
     #[cold]
     fn new_effect(&mut self, state: &mut [u32], choice: Choice) -> Option<Effect> {
-        let Touched { actors, service, stores, marks, events, .. } = self.make(state, choice)?;
+        let Touched { actors, service, stores, violated, events, .. } = self.make(state, choice)?;
         self.coverage.note(self.rules.scenario, self.move_of(choice), &events);
         for actor in actors {
             let word = ACTORS + actor.index;
@@ -239,7 +243,7 @@ impl<'s> World<'s> {
             service: state[SERVICE],
             stores: state[STORES],
             events: self.judges.share(&events),
-            marks,
+            violated,
             writes_under: events
                 .iter()
                 .filter(at_store)
@@ -292,7 +296,8 @@ impl<'s> World<'s> {
         })
     }
 
-    fn holder(&self, state: &[u32], lock: LockId) -> Option<usize> {
+    /// The actor that holds this lock.
+    pub(crate) fn holder(&self, state: &[u32], lock: LockId) -> Option<usize> {
         Some(self.service(state).part.leases.holder(Ms::ZERO, lock)?.holder.index())
     }
 
@@ -314,7 +319,8 @@ impl<'s> World<'s> {
     /// A step that can't matter, and so needn't be tried in any other order.
     fn futile_step(&self, state: &[u32]) -> Option<Choice> {
         // A refusal ends its client's belief, and one judge cares when.
-        let ignores_beliefs = self.judges.ignores(marks::of(Property::TwoBelieveTheyHold));
+        let ignores_beliefs =
+            !self.judges.tracks(ModelProperty::Verdict(Property::TwoBelieveTheyHold));
         if !self.rules.reductions.futile_first || !ignores_beliefs || self.may_fail(state) {
             return None;
         }
@@ -337,8 +343,9 @@ impl<'s> World<'s> {
 
 impl Model for World<'_> {
     type Action = Choice;
+    type Property = ModelProperty;
 
-    fn start(&self) -> Vec<u32> {
+    fn init_state(&self) -> Vec<u32> {
         self.start.clone()
     }
 
@@ -372,7 +379,7 @@ impl Model for World<'_> {
         }
     }
 
-    fn next(&mut self, state: &mut [u32], choice: Choice) -> Option<Marks> {
+    fn next_state(&mut self, state: &mut [u32], choice: Choice) -> Option<PropertySet> {
         let next = self.move_of(choice);
         let effect = self.effect(state, choice, next)?;
         state[FAULTS] += u32::from(next.is_fault());
@@ -387,26 +394,36 @@ impl Model for World<'_> {
         }
         let last =
             effect.writes_under.and_then(|it| self.service(state).part.leases.last_holder(it));
-        let judged = self.judges.judge(&mut state[WATCHES..ACTORS], effect.events, grants);
-        Some(effect.marks | judged | when(last.is_some_and(is_other), marks::LATE))
+        let mut violated = effect.violated;
+        violated |= self.judges.judge(&mut state[WATCHES..ACTORS], effect.events, grants);
+        if last.is_some_and(is_other) {
+            violated |= ModelProperty::LateWrite;
+        }
+        Some(violated)
     }
 
     fn is_fault(&self, choice: Choice) -> bool {
         self.move_of(choice).is_fault()
     }
 
-    fn marks(&self, state: &[u32], is_end: bool) -> Marks {
-        let is_half_done =
-            is_end && self.judges.watches[state[WATCHES + Watch::STORES]].is_half_done();
-        let is_deadlock = self.rules.scenario.timeline.locks.len() > 1
-            && (0..state.len() - ACTORS).any(|it| self.is_deadlocked(state, it));
-        let is_stuck = is_end
-            && !is_deadlock
-            && (0..state.len() - ACTORS).any(|actor| self.waits_without_end(state, actor));
-        when(self.miss_goal[state[STORES] as usize][usize::from(is_end)], marks::GOAL)
-            | when(is_half_done, marks::of(Property::PartialEffect))
-            | when(is_deadlock, marks::DEADLOCK)
-            | when(is_stuck, marks::STUCK)
+    fn violated_in(&self, state: &[u32], is_terminal: bool) -> PropertySet {
+        let mut violated = PropertySet::EMPTY;
+        let stores = &self.store_facts[state[STORES] as usize];
+        if stores.miss_goal_on_the_way || (is_terminal && stores.miss_goal_at_end) {
+            violated |= ModelProperty::GoalMissed;
+        }
+        if is_terminal && self.judges.watches[state[WATCHES + Watch::STORES]].is_half_done() {
+            violated |= ModelProperty::Verdict(Property::PartialEffect);
+        }
+
+        let mut actors = 0..state.len() - ACTORS;
+        let has_several_locks = self.rules.scenario.timeline.locks.len() > 1;
+        if has_several_locks && actors.clone().any(|actor| self.is_deadlocked(state, actor)) {
+            violated |= ModelProperty::Deadlock;
+        } else if is_terminal && actors.any(|actor| self.waits_without_end(state, actor)) {
+            violated |= ModelProperty::Stuck;
+        }
+        violated
     }
 
     fn bytes(&self) -> usize {

@@ -4,9 +4,8 @@
 use super::draft::Draft;
 use crate::{
     explore::{
-        as_program::as_program,
-        print::Printer,
-        scenario::{Scenario, Step},
+        answer::as_program,
+        scenario::{Printer, Scenario, Step},
     },
     ids::TaskId,
     timeline::{

@@ -2,10 +2,9 @@
 
 use crate::{
     explore::{
-        marks,
-        print::{self, Printer},
-        scenario::Scenario,
-        subject::Subject,
+        findings::Subject,
+        model::{ModelProperty, PropertySet},
+        scenario::{Printer, Scenario, print},
     },
     ids::{RowId, StoreId},
     sim::EventKind,
@@ -50,9 +49,11 @@ impl Draft {
 
     /// Whether its own order does no harm. That's much quicker to find out than whether any order does.
     pub(super) fn runs_well(&self) -> bool {
-        let allowed = marks::when(self.allows_overlap(), marks::of(Property::JobRanTwice));
-        marks::of_run(&self.subject.own, &self.subject.run) & (marks::HARM | marks::GOAL) & !allowed
-            == 0
+        let mut wrong = PropertySet::harm() | ModelProperty::GoalMissed;
+        if self.allows_overlap() {
+            wrong -= ModelProperty::Verdict(Property::JobRanTwice);
+        }
+        !PropertySet::violated_by_run(&self.subject.own, &self.subject.run).intersects(wrong)
     }
 
     /// Where goals say what matters, a job without a name only stands for time that passes.

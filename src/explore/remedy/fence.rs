@@ -1,7 +1,7 @@
 //! The two changes that make a fence: stores reject older tokens, and clients raise the watermark before they read.
 
 use crate::{
-    explore::subject::Subject,
+    explore::findings::Subject,
     ids::{ClientId, StoreId},
     store::Policy,
     timeline::{

@@ -2,7 +2,7 @@
 
 use super::{claim, draft::Draft, fence, keys};
 use crate::{
-    explore::{denial::unguarded_lines, options::Options},
+    explore::{answer::unguarded_lines, scenario::Options},
     store::Policy,
     time::Ms,
     timeline::{

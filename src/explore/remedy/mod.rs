@@ -9,8 +9,8 @@ mod measure;
 pub(crate) use measure::Measure;
 
 use super::{
-    answer::{Answer, Problem, Reason, Report},
-    options::Explorer,
+    answer::Explorer,
+    findings::{Answer, Caveat, Problem, Reason, Report},
 };
 use crate::{
     ids::{ClientId, StoreId},
@@ -192,5 +192,7 @@ fn is_sound(report: &Report, draft: &Draft) -> bool {
     let overlap = Problem::Property(Property::JobRanTwice);
     let is_harmless =
         report.harm.iter().all(|finding| finding.problem == overlap && draft.allows_overlap());
-    report.answer == Answer::Safe && is_harmless && !report.accepts_no_write
+    report.answer == Answer::Safe
+        && is_harmless
+        && !report.caveats.contains(&Caveat::NoWriteAccepted)
 }

@@ -156,6 +156,10 @@ impl Scenario {
         u32::try_from(actor).ok().filter(|_| actor < self.timeline.clients.len()).map(ClientId)
     }
 
+    pub(crate) fn clients(&self) -> impl Iterator<Item = ClientId> + use<> {
+        (0..).map(ClientId).take(self.timeline.clients.len())
+    }
+
     pub(crate) fn locks(&self) -> impl Iterator<Item = LockId> + use<> {
         (0..).map(LockId).take(self.timeline.locks.len())
     }

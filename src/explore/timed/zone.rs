@@ -1,7 +1,10 @@
 //! A zone whose clocks belong to timers. Timers come and go, so each zone has its own set of clocks.
 
-use super::dbm::{Clock, Dbm, EmptyZone};
-use crate::explore::{timers::Timer, transition::Guard};
+use super::{
+    dbm::{Clock, Dbm, EmptyZone},
+    timers::Timer,
+    transition::Guard,
+};
 
 /// The values that the timers' clocks can have together. A timer's clock measures the time since that timer started.
 ///

@@ -9,7 +9,7 @@ use std::{
     path::Path,
 };
 
-const LAYERS: [Folder; 16] = [
+const LAYERS: [Folder; 17] = [
     Folder {
         path: "src",
         layers: &[
@@ -47,6 +47,26 @@ const LAYERS: [Folder; 16] = [
         path: "src/timeline",
         cycles: Cycles::NoneBetweenFiles,
         imports_min: 200,
+        ..Folder::DEFAULT
+    },
+    Folder {
+        path: "src/explore",
+        layers: &[
+            // The rest of the core.
+            "word | client | clock | ids | lease | store | time | token | timeline | sim | verdict | run | program",
+            "explore/search",
+            "explore/scenario",
+            "explore/model",
+            "explore/timed",
+            "explore/findings",
+            "explore/example",
+            "explore/game",
+            "explore/answer",
+            "explore/remedy",
+        ],
+        exempt: &["explore"],
+        cycles: Cycles::NoneBetweenFiles,
+        includes_submodules: false,
         ..Folder::DEFAULT
     },
     Folder {
@@ -429,6 +449,7 @@ fn one_wrong_import_in_any_folder_is_found() {
         ("src", "edit/insert", "timeline/Edit"),
         ("src/timeline", "timeline/words/spelling", "timeline/words/lexer/lex"),
         ("src/timeline", "timeline/words/lexer", "timeline/words/Span"),
+        ("src/explore", "explore/model/world", "explore/timed/Timed"),
         ("cli/homework/src", "read", "report"),
         ("cli/homework/src", "read/new", "read/Item"),
         ("crates/sql/src", "server", "embedded"),

@@ -2,7 +2,7 @@
 
 use super::verdict::{Flaw, Spot, Verdict};
 use fencelab::{
-    explore::{Answer, Problem, Report, game::Stake, program_of},
+    explore::{Answer, Caveat, Problem, Report, game::Stake, program_of},
     pick,
     program::Document,
     sim::EventKind,
@@ -35,7 +35,8 @@ impl Trial {
         let report = &self.report;
         if let Some(first) = report.broken.first() {
             let mut harm = Words::of(|lang| wording::report::long_answer(report, lang));
-            if unfixed.is_some() && report.ignored_denial.is_some() && !report.is_program {
+            let is_denial = |caveat: &Caveat| matches!(caveat, Caveat::IgnoredDenial { .. });
+            if unfixed.is_some() && report.caveats.iter().any(is_denial) && !report.is_program {
                 harm.zh += "时间线里的客户端被拒绝以后照样会写：请改成`check then write`，或者等锁空出来再`acquire`。";
                 harm.en += " A timeline's client writes even then: make that a `check then write`, or let it `acquire` once the lock is free.";
             }
@@ -123,7 +124,7 @@ impl Trial {
                 ),
             ));
         }
-        self.report.drops_short_pauses.then(|| Flaw::unproved(Spot::Whole, bilingual!(
+        self.report.caveats.contains(&Caveat::ShortPausesDropped).then(|| Flaw::unproved(Spot::Whole, bilingual!(
             zh: "这段证明假定暂停都很短，可它自己就有一次超过租约的暂停或延迟：请缩短它，或者去掉这个假定",
             en: "this proof assumes short pauses, but has a pause or a delay that outlasts a lease: shorten it, or drop the assumption",
         )))
@@ -181,7 +182,7 @@ impl Trial {
                 ),
             ));
         }
-        if let Some(line) = report.unreached.first() {
+        if let Some(line) = report.unreached().first() {
             return Some(Flaw::unproved(
                 Spot::Line(line + 1),
                 bilingual!(
@@ -190,7 +191,7 @@ impl Trial {
                 ),
             ));
         }
-        report.accepts_no_write.then(|| Flaw::unproved(Spot::Whole, bilingual!(
+        report.caveats.contains(&Caveat::NoWriteAccepted).then(|| Flaw::unproved(Spot::Whole, bilingual!(
             zh: "没有任何写入被接受过，所以什么也没证明：请检查存储的条件和初始值",
             en: "no write is ever accepted, so this proves nothing: check what the store accepts, and what it holds at the start",
         )))

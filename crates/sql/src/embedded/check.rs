@@ -6,7 +6,7 @@ use super::{
     crossed_locks::crossed_locks,
     database::Database,
     list::inspect,
-    model::{Trouble, Violation, WRONG, Workers},
+    model::{Trouble, Violation, Workers, Wrong},
     queries::Queries,
     replay::replay,
     runner::Runner,
@@ -33,7 +33,7 @@ use crate::{
         mistake::{Mistake, Problem},
     },
 };
-use fencelab::explore::{Answer, search::search};
+use fencelab::explore::{Answer, search::Search};
 use std::{borrow::Cow, mem::take, ops::ControlFlow, time::Duration};
 
 /// In one order, before the retries.
@@ -336,10 +336,10 @@ fn search_all(report: &mut Report, model: &mut Workers) -> Result<Option<Violati
         model.trouble = trouble;
         let mut violation = None;
         let go_on = &mut |_| ControlFlow::Continue(());
-        let wanted = (WRONG, report.settings.states_max);
-        let searched = search(model, wanted, go_on, |model, marks, way| {
+        let search = Search { wanted: Wrong.into(), states_max: report.settings.states_max };
+        let searched = search.run(model, go_on, |model, wrong, way| {
             violation = model.violated.map(|rule| Violation { way: way.to_vec(), rule });
-            marks
+            wrong
         });
         report.states = earlier_states.saturating_add(searched.states);
         if violation.is_some() {

@@ -19,11 +19,22 @@ use crate::rule::{
     rows::is_same,
     shortest::shorten_waits,
 };
-use fencelab::explore::search::{Marks, Model};
+use fencelab::explore::search::{EnumSet, Member, Model};
 use std::time::Duration;
 
-/// The mark of a move that violates the rule.
-pub(crate) const WRONG: Marks = 1;
+/// The one property of this model: a move violates the rule.
+#[derive(Clone, Copy)]
+pub(crate) struct Wrong;
+
+impl Member for Wrong {
+    fn all() -> impl Iterator<Item = Self> {
+        [Self].into_iter()
+    }
+
+    fn index(self) -> u32 {
+        0
+    }
+}
 
 /// What may happen besides steps.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
@@ -340,8 +351,9 @@ impl<'w> Workers<'w> {
 
 impl Model for Workers<'_> {
     type Action = Move;
+    type Property = Wrong;
 
-    fn start(&self) -> Vec<u32> {
+    fn init_state(&self) -> Vec<u32> {
         state::start(self.runner.exercise.workers.len())
     }
 
@@ -369,11 +381,12 @@ impl Model for Workers<'_> {
         self.add_timed_moves(state, moves);
     }
 
-    fn next(&mut self, state: &mut [u32], next: Move) -> Option<Marks> {
+    /// A state is judged by the move that reaches it, since that takes a query.
+    fn next_state(&mut self, state: &mut [u32], next: Move) -> Option<EnumSet<Wrong>> {
         match self.perform(state, next).and_then(|()| self.judge(state, next.action)) {
             Ok(violated) => {
                 self.violated = violated;
-                Some(if violated.is_some() { WRONG } else { 0 })
+                Some(if violated.is_some() { Wrong.into() } else { EnumSet::EMPTY })
             }
             Err(halt) => {
                 self.halt.get_or_insert(halt);
@@ -384,11 +397,6 @@ impl Model for Workers<'_> {
 
     fn is_fault(&self, next: Move) -> bool {
         next.action.is_fault()
-    }
-
-    /// A state is judged by the move that reaches it, since that takes a query.
-    fn marks(&self, _: &[u32], _: bool) -> Marks {
-        0
     }
 
     /// The contents have a limit of their own.

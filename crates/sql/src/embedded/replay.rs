@@ -15,7 +15,8 @@ use crate::script::file::Lock;
 use fencelab::explore::search::Model;
 
 pub(crate) fn replay(model: &mut Workers, way: &[Move]) -> Result<Trace, Halt> {
-    let mut replay = Replay { state: model.start(), trace: Trace::default(), expired: Vec::new() };
+    let mut replay =
+        Replay { state: model.init_state(), trace: Trace::default(), expired: Vec::new() };
     if let Some((clock, first)) = model.runner.clock().zip(way.first()) {
         let mover = &model.runner.exercise.workers[first.action.worker()].name;
         replay.trace.add_wait(model.runner.plan, mover, clock.delay);

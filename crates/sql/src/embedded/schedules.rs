@@ -131,7 +131,7 @@ pub fn schedules(
     let judge = Judge::new(&runner, serials);
     let mut model = Workers::new(runner, judge);
 
-    let mut start = model.start();
+    let mut start = model.init_state();
     for worker in 0..exercise.workers.len() {
         model.act(&mut start, Action::Acquire(worker))?;
     }

@@ -1,0 +1,78 @@
+//! Finds what has to be said along with an answer.
+
+use crate::{
+    explore::{
+        findings::{Answer, Caveat, Problem, Reason, Report},
+        model::{ModelProperty, PropertySet, World},
+        scenario::{FaultKind, Options},
+        search::Progress,
+        timed::narrow_coverage,
+    },
+    run::Run,
+    sim::EventKind,
+    timeline::ast::Property,
+};
+
+/// The caveats that any answer can have. `asked` are the options before the text had its say.
+pub(super) fn caveats(
+    report: &Report,
+    world: &World,
+    asked: Options,
+    ignored_denial: Option<Caveat>,
+) -> Vec<Caveat> {
+    let mut caveats = Vec::new();
+
+    // Clients that give up when they're denied don't wait for such a lock, so the search finds no harm in it.
+    let shows_failure = report.answer == Answer::Broken || report.reason == Some(Reason::Starved);
+    if world.rules.may_add(FaultKind::Crash) && !shows_failure {
+        let scenario = world.rules.scenario;
+        let is_taken = |lock| scenario.steps.iter().any(|step| step.acquires() == Some(lock));
+        let endless =
+            scenario.locks().filter(|lock| scenario.never_expires(*lock) && is_taken(*lock));
+        caveats.extend(endless.map(Caveat::StuckAfterCrash));
+    }
+
+    caveats.extend(ignored_denial);
+    if asked.short_pauses && !report.options.short_pauses {
+        caveats.push(Caveat::ShortPausesDropped);
+    }
+
+    let refusal = Problem::Property(Property::RightfulHolderRefused);
+    let rejects_holder = report.possible.iter().any(|cause| cause.problem == refusal);
+    if report.reason == Some(Reason::NoLateWrite) && rejects_holder {
+        caveats.push(Caveat::HolderRejected);
+    }
+    caveats
+}
+
+/// The caveats that only a safe answer has. `world` has been searched, and `violated` is all that came up there.
+pub(super) fn caveats_of_safe(
+    world: &mut World,
+    own_run: &Run,
+    violated: PropertySet,
+    progress: &mut Progress,
+) -> Vec<Caveat> {
+    let scenario = world.rules.scenario;
+    let mut caveats = Vec::from_iter(foreign_release(own_run, violated));
+
+    narrow_coverage(world, progress);
+    if world.coverage.accepts_no_write(scenario) {
+        caveats.push(Caveat::NoWriteAccepted);
+    }
+    let unreached = world.coverage.unreached(scenario);
+    if !unreached.is_empty() {
+        caveats.push(Caveat::Unreached(unreached));
+    }
+    caveats
+}
+
+fn foreign_release(own_run: &Run, violated: PropertySet) -> Option<Caveat> {
+    for event in &own_run.events {
+        if let EventKind::Released { client, holder, .. } = event.kind
+            && client != holder
+        {
+            return Some(Caveat::ForeignRelease { client, holder });
+        }
+    }
+    violated.contains(ModelProperty::ForeignRelease).then_some(Caveat::ForeignReleasePossible)
+}

@@ -1,0 +1,83 @@
+//! The way into the explorer: a text goes in, and its report comes out.
+
+use super::{decide::decide, explorer::Explorer};
+use crate::{
+    explore::{
+        findings::{Answer, Bound, Report, Subject},
+        model::ModelProperty,
+        scenario::{Options, scaled},
+        search::{Progress, Search},
+    },
+    run::Run,
+    timeline::{Parsed, ast::Property, parse},
+};
+use std::ops::ControlFlow;
+
+/// Tries every order of a timeline, or of a program: only the text of `parsed` counts then. `None` if the text has
+/// errors. [`crate::check`] says what they are.
+///
+/// `progress` is called with the number of states so far, and can stop the search.
+pub fn report(
+    parsed: &Parsed,
+    options: Options,
+    progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+) -> Option<Report> {
+    Explorer::new(options).report(parsed, progress)
+}
+
+impl Explorer {
+    /// As [`report`].
+    pub fn report(
+        self,
+        parsed: &Parsed,
+        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
+    ) -> Option<Report> {
+        let subject = self.subject(parsed)?;
+        let report = decide(&subject, self, progress);
+
+        let lacks_example =
+            report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed);
+        if lacks_example && let Some(broken) = self.broken_at_other_scale(&subject, progress) {
+            return Some(broken);
+        }
+        Some(report)
+    }
+
+    /// Times near a millisecond or a day leave no room for an example. The same text may have one at another scale.
+    fn broken_at_other_scale(self, subject: &Subject, progress: &mut Progress) -> Option<Report> {
+        for (text, factor) in scaled(&subject.text, &subject.own) {
+            let Some(subject) = self.subject(&parse(&text)) else { continue };
+            let mut report = decide(&subject, self, progress);
+            if report.answer != Answer::Broken {
+                continue;
+            }
+
+            let broken = report.broken.iter_mut().chain(&mut report.worst);
+            for finding in broken.chain(&mut report.harm).chain(&mut report.possible) {
+                finding.text.insert_str(0, &format!("# all times {factor}\n"));
+            }
+            report.bounds.push(Bound::Scaled);
+            return Some(Report { near: None, ..report });
+        }
+        None
+    }
+}
+
+/// Of the properties that this run violates, those that the search comes across by itself, the worst first. For tests:
+/// [`report`] would take the others from the timeline's own run.
+///
+/// `None` if the search has neither found them all nor ended after 20,000 states.
+#[doc(hidden)]
+#[must_use]
+pub fn own_order(parsed: &Parsed, run: &Run) -> Option<Vec<Property>> {
+    let subject = Subject::new(parsed)?;
+    let world = &mut Explorer::new(Options::default()).world(&subject);
+    let failed = run.verdicts.iter().filter(|verdict| !verdict.holds());
+    let mut violated: Vec<Property> = failed.map(|verdict| verdict.property).collect();
+
+    let wanted = violated.iter().copied().map(ModelProperty::Verdict).collect();
+    let search = Search { wanted, states_max: 20_000 };
+    let searched = search.check(world, &mut |_| ControlFlow::Continue(()));
+    violated.retain(|property| searched.violated.contains(ModelProperty::Verdict(*property)));
+    searched.complete.then_some(violated)
+}

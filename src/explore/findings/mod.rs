@@ -1,0 +1,15 @@
+//! What the explorer answers, and what it knows of a text before any search.
+
+mod caveat;
+mod problem;
+mod report;
+mod risk;
+mod subject;
+
+pub use caveat::{Bound, Caveat};
+pub use problem::{Finding, Near, Problem};
+pub(crate) use report::Slip;
+pub use report::{Answer, OpenLine, Reason, Report};
+pub use risk::Risks;
+pub(super) use risk::risks;
+pub(super) use subject::Subject;

@@ -1,0 +1,47 @@
+//! What is said along with the explorer's answer.
+
+use super::{Lang, pick, say};
+use crate::{explore::Caveat, ids::Cast};
+
+pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
+    match caveat {
+        Caveat::StuckAfterCrash(lock) => {
+            let lock = cast.lock(*lock);
+            say!(lang,
+                zh: "{lock}永不过期，持有者一旦崩溃，锁就永远被占着，只能手动释放。",
+                en: "A holder's crash leaves {lock} held for ever: it never expires, so somebody has to free it by hand.")
+        }
+        Caveat::IgnoredDenial { client, line } => {
+            let client = cast.client(*client);
+            let line = line + 1;
+            say!(lang,
+                zh: "{client}在第{line}行没拿到锁，却继续往下执行了。",
+                en: "{client} goes on after it was denied the lock on line {line}.")
+        }
+        Caveat::ShortPausesDropped => say!(lang,
+            zh: "没有假定暂停都很短：文本自己就有一次超过租约的暂停或延迟，并且造成了损害。",
+            en: "Short pauses weren't assumed: the text's own run does harm with a pause or a delay that outlasts a lease."),
+        Caveat::HolderRejected => say!(lang,
+            zh: "不过存储会拒绝持锁者：是冲突，或是重试了已生效的写入。这不算损害，但客户端得处理。",
+            en: "But a store can reject the lock holder, for a conflict or for the retry of a write that was applied. That's no harm if the client copes."),
+        Caveat::ForeignRelease { client, holder } => {
+            let client = cast.client(*client);
+            let holder = cast.client(*holder);
+            say!(lang,
+                zh: "但{client}释放了{holder}的锁，{holder}就不再受锁保护了。",
+                en: "But {client} releases {holder}'s lock, which then no longer protects {holder}.")
+        }
+        Caveat::ForeignReleasePossible => say!(lang,
+            zh: "但`release unchecked`可能释放别人的锁。",
+            en: "But `release unchecked` can release another client's lock."),
+        Caveat::NoWriteAccepted => {
+            say!(lang, zh: "但没有任何写入被接受过。", en: "But no write was ever accepted.")
+        }
+        Caveat::Unreached(lines) => {
+            let plural = if lines.len() == 1 { "" } else { "s" };
+            let lines: Vec<String> = lines.iter().map(|line| (line + 1).to_string()).collect();
+            let lines = lines.join(pick!(lang, zh: "、", en: ", "));
+            say!(lang, zh: "没有哪种顺序执行到第{lines}行。", en: "No order reached line{plural} {lines}.")
+        }
+    }
+}
