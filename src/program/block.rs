@@ -16,7 +16,7 @@ use crate::{
             WORK_OPTIONS, WRITE_OPTIONS,
         },
         limits::{NESTING_MAX, REPEAT_MAX, WORKERS_MAX},
-        words::{Word, find_keyword, spells, unquoted},
+        words::{ALLOW, Word, find_keyword, spells, unquoted},
     },
 };
 use std::cmp::Ordering;
@@ -203,8 +203,9 @@ const FILLERS: [&str; 9] = ["and", "both", "each", "all", "do", "does", "run", "
 fn is_keyword(word: &str) -> bool {
     let lists =
         [&STATEMENTS[..], &CONDITIONS, &OUTER, &ACTIONS, &WRITE_OPTIONS, &WORK_OPTIONS, &FILLERS];
-    !word.starts_with(char::is_uppercase)
-        && lists.iter().any(|keywords| find_keyword(word, keywords).is_some())
+    // No sentence about workers has `allow`, and older programs may have such a worker.
+    let is_name = word.starts_with(char::is_uppercase) || spells(word, ALLOW);
+    !is_name && lists.iter().any(|keywords| find_keyword(word, keywords).is_some())
 }
 
 /// Only a warning, because programs with such a worker have to keep their meaning.

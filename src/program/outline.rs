@@ -7,12 +7,13 @@ use super::{
 use crate::timeline::{
     grammar::{CompletionRecorder, Cursor, Diagnostic, Mistake, SymbolTable},
     is_newline,
-    words::{GOALS, SourceLine, closest_match, find_keyword, is_invisible},
+    words::{ALLOW, GOALS, SourceLine, closest_match, find_keyword, is_invisible},
 };
 use std::cmp::Ordering;
 
 /// The words that start a line outside the blocks.
-pub(super) const OUTER: [&str; 6] = ["worker", "lock", "store", "client", GOALS[0], GOALS[1]];
+pub(super) const OUTER: [&str; 7] =
+    ["worker", "lock", "store", "client", GOALS[0], GOALS[1], ALLOW];
 
 /// The blanks at the start of a line.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]

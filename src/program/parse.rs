@@ -50,7 +50,7 @@ impl Parsed {
         &self.scene.pieces
     }
 
-    /// Its names, locks, stores and goals, as a timeline without statements. The text and the spans are the program's,
+    /// Its names, locks, stores, goals and `allow` lines, as a timeline without statements. The text and the spans are the program's,
     /// so edits such as [`timeline::set_policy`] apply to it.
     #[must_use]
     pub fn scene(&self) -> &timeline::Parsed {

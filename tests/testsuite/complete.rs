@@ -18,10 +18,10 @@ fn words(line: &str) -> String {
 #[test]
 fn every_kind_of_place_has_its_words() {
     let table = [
-        ("|", "甲, B, L, S, lock, store, client, step, expect, lease, always, finally"),
+        ("|", "甲, B, L, S, lock, store, client, step, expect, lease, always, finally, allow"),
         (
             "  |  # a comment",
-            "甲, B, L, S, lock, store, client, step, expect, lease, always, finally",
+            "甲, B, L, S, lock, store, client, step, expect, lease, always, finally, allow",
         ),
         ("st|", "store, step"),
         ("ti|", "title \"…\""),

@@ -6,6 +6,7 @@ mod real_time;
 mod short;
 mod support;
 
+mod allow_lines;
 mod answers;
 mod captions;
 mod causes;

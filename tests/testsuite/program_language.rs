@@ -112,7 +112,7 @@ fn formatting_indents_blocks_and_their_comments() {
 #[test]
 fn every_kind_of_place_has_its_words() {
     let table = [
-        ("", "worker, lock, store, client, always, finally"),
+        ("", "worker, lock, store, client, always, finally, allow"),
         (
             "  ",
             "acquire, try, read, write, release, raise, renew, check, work, retry, mint, wait, if, repeat, stop",

@@ -9,6 +9,7 @@ mod crash;
 mod fault;
 pub(super) mod figure;
 mod goal;
+mod harm;
 mod property;
 mod scene;
 mod timeline;
@@ -17,6 +18,7 @@ pub use action::{Action, Ask, AskKind, Guarded, Job, ReadHow, TokenChoice, Trave
 pub use claims::{Claim, DenialKind, Expect, Expected, FinalClaim, ReasonKind};
 pub use fault::{ClientFault, LockFault, LockFaultKind, Peer, StoreFault, StoreFaultKind};
 pub use goal::{Comparison, Goal};
+pub use harm::{Allowance, Harm};
 pub use property::Property;
 pub use scene::{ClientSpec, Forward, LockSpans, LockSpec, StoreSpans, StoreSpec};
 pub use timeline::{Line, Statement, Timeline, When};

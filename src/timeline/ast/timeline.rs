@@ -5,6 +5,7 @@ use super::{
     claims::{Claim, Expect, Expected},
     fault::{ClientFault, LockFault, StoreFault},
     goal::Goal,
+    harm::Allowance,
     scene::{ClientSpec, LockSpec, StoreSpec},
 };
 use crate::{
@@ -13,6 +14,7 @@ use crate::{
     time::Ms,
     timeline::words::{Span, Spanned},
 };
+use std::collections::BTreeSet;
 
 /// A timeline, as far as it could be parsed. Lines with an error are left out.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,6 +43,9 @@ pub struct Timeline {
     /// The `always` and `finally` lines, in text order.
     #[doc(hidden)]
     pub goals: Vec<Goal>,
+    /// The `allow` lines, in text order.
+    #[doc(hidden)]
+    pub allowed: Vec<Allowance>,
     /// The first name that looks like a slip for another.
     pub(crate) misspelling: Option<Misspelling>,
 }
@@ -112,6 +117,14 @@ impl Timeline {
     #[must_use]
     pub fn whole(&self, lock: LockId) -> LockId {
         self.locks.get(lock.index()).and_then(|spec| spec.half_of).unwrap_or(lock)
+    }
+
+    /// The numbers of the lines that say what counts as broken: `always`, `finally` and `allow`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn goal_and_allow_lines(&self) -> BTreeSet<u32> {
+        let allowed = self.allowed.iter().map(|allowance| allowance.line);
+        self.goals.iter().map(|goal| goal.line).chain(allowed).collect()
     }
 
     /// The goals about a row that no line writes. Nothing could make a run miss them by its order.

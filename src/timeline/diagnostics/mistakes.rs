@@ -20,8 +20,8 @@ pub(super) fn mistake_message(mistake: Mistake, word: &str, lang: Lang) -> [Stri
         Mistake::OutsideWorker => [
             say!(lang, zh: "worker块外面的行不能以“{word}”开头", en: "outside a worker's block, a line can't start with `{word}`"),
             say!(lang,
-                zh: "语句缩进写在“worker A:”下面，前面不加名字。其他行以lock、store、client、worker、always或finally开头",
-                en: "indent statements below `worker A:`, without a name in front; other lines start with lock, store, client, worker, always or finally"),
+                zh: "语句缩进写在“worker A:”下面，前面不加名字。其他行以lock、store、client、worker、always、finally或allow开头",
+                en: "indent statements below `worker A:`, without a name in front; other lines start with lock, store, client, worker, always, finally or allow"),
         ],
         Mistake::InsideWorker => [
             say!(lang, zh: "“{word}”不能写在worker块里", en: "`{word}` can't be inside a worker's block"),

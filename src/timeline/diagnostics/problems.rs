@@ -4,7 +4,10 @@ use super::{habits::habit_message, mistakes::mistake_message};
 use crate::{
     lang::{Lang, pick, say},
     store::Policy,
-    timeline::grammar::{NameKind, Problem, Quote},
+    timeline::{
+        ast::Harm,
+        grammar::{NameKind, Problem, Quote},
+    },
 };
 
 /// What is wrong and how to fix it.
@@ -332,6 +335,29 @@ pub(super) fn problem_message(problem: &Problem, lang: Lang) -> [String; 2] {
                 zh: "要让别的请求到不了，在它前面加一行，例如A partition from S，之后再写A heal",
                 en: "to keep another request from arriving, put a line such as `A partition from S` before it, and `A heal` after it"),
         ],
+        Problem::UnknownHarm { word } if word.is_empty() => [
+            say!(lang, zh: "allow后面缺损失的名字", en: "`allow` needs the name of a harm"),
+            name_a_harm(lang),
+        ],
+        Problem::UnknownHarm { word } => [
+            say!(lang, zh: "没有叫“{word}”的损失", en: "there's no harm called `{word}`"),
+            name_a_harm(lang),
+        ],
+        Problem::AllowedCause { cause } => {
+            let harms = name_a_harm(lang);
+            [
+                say!(lang,
+                    zh: "“{cause}”是起因，不是损失，本身不会让设计不安全",
+                    en: "`{cause}` is a cause, not a harm: by itself, it never makes a design broken"),
+                say!(lang,
+                    zh: "删掉这一行，或者改成它造成的损失。{harms}",
+                    en: "remove the line, or allow the harm that comes of it; {harms}"),
+            ]
+        }
+        Problem::SeveralHarms => [
+            say!(lang, zh: "一行allow只能写一种损失", en: "an `allow` line names only one harm"),
+            say!(lang, zh: "每种损失各写一行allow", en: "give each harm an `allow` line of its own"),
+        ],
     }
 }
 
@@ -369,4 +395,9 @@ fn kind_in_words(kind: NameKind, lang: Lang) -> &'static str {
         NameKind::Task => pick!(lang, zh: "任务", en: "task"),
         NameKind::Row => pick!(lang, zh: "行", en: "row"),
     }
+}
+
+fn name_a_harm(lang: Lang) -> String {
+    let harms = Harm::ALL.map(Harm::as_text).join(pick!(lang, zh: "、", en: ", "));
+    say!(lang, zh: "可以写{harms}", en: "write one of {harms}")
 }

@@ -24,13 +24,13 @@ pub fn format(text: &str) -> String {
     let layouts: Vec<LineLayout> = plain.split('\n').map(LineLayout::new).collect();
     let column = statement_column(&layouts);
     let sources = line_texts(text, &parsed.pieces);
+    let unindented = parsed.timeline.goal_and_allow_lines();
 
     let mut formatted = Vec::new();
     for (number, (layout, source)) in (0..).zip(layouts.iter().zip(sources)) {
-        let is_goal = parsed.timeline.goals.binary_search_by_key(&number, |goal| goal.line).is_ok();
         let line = if parsed.has_error(number) {
             source.trim_end().to_owned()
-        } else if is_goal {
+        } else if unindented.contains(&number) {
             layout.laid_out(0)
         } else {
             layout.laid_out(column)

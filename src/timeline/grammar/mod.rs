@@ -1,9 +1,10 @@
 //! The second stage: from lines of words to a timeline, by recursive descent.
 //!
-//! Start at [`Parser`], which hands each line to `header`, `statement`, `expect`, `goal` or `figure`. Those take words
-//! from a [`Cursor`], and look names up in the [`SymbolTable`]. A line ends at its first [`Problem`], which is only
-//! data here: the next stage has the sentences.
+//! Start at [`Parser`], which hands each line to `header`, `statement`, `expect`, `goal`, `allowance` or `figure`.
+//! Those take words from a [`Cursor`], and look names up in the [`SymbolTable`]. A line ends at its first [`Problem`],
+//! which is only data here: the next stage has the sentences.
 
+mod allowance;
 mod claim;
 mod clock;
 mod cursor;

@@ -1,6 +1,7 @@
 //! Parses a whole text, by handing each line to the function for its kind.
 
 use super::{
+    allowance::parse_allowance,
     cursor::Cursor,
     error::{Diagnostic, ParseError, Severity, sort_diagnostics},
     expect::parse_expect,
@@ -10,16 +11,16 @@ use super::{
     parsed::Parsed,
     problem::Problem,
     recorder::CompletionRecorder,
-    statement::{is_goal, lock_expiry, opening_keyword, parse_statement_line},
+    statement::{is_allowance, is_goal, lock_expiry, opening_keyword, parse_statement_line},
     symbols::SymbolTable,
     warnings::{out_of_order, unused_lock},
 };
 use crate::{
     time::Ms,
     timeline::{
-        ast::{Expect, Goal, Line, Timeline, figure::Figure, settle_crashes},
+        ast::{Allowance, Expect, Goal, Line, Timeline, figure::Figure, settle_crashes},
         limits::{DIAGNOSTICS_MAX, LINES_MAX, TEXT_BYTES_MAX},
-        words::{Piece, SourceLine, Span, lex, source_lines},
+        words::{ALLOW, Piece, SourceLine, Span, lex, source_lines, spells},
     },
 };
 
@@ -49,6 +50,7 @@ pub(crate) struct Parser<'t> {
     statements: Vec<Line>,
     expects: Vec<Expect>,
     goals: Vec<Goal>,
+    allowed: Vec<Allowance>,
     figure: Figure,
     diagnostics: Vec<Diagnostic>,
 }
@@ -62,6 +64,7 @@ impl<'t> Parser<'t> {
             statements: Vec::new(),
             expects: Vec::new(),
             goals: Vec::new(),
+            allowed: Vec::new(),
             figure: Figure::default(),
             diagnostics: Vec::new(),
         }
@@ -83,6 +86,7 @@ impl<'t> Parser<'t> {
         let mut statements = Vec::new();
         let mut expects = Vec::new();
         let mut goals = Vec::new();
+        let mut allowed = Vec::new();
         for mut cursor in rest {
             if is_figure_line(&cursor) {
                 if let Err(error) = parse_figure_line(&mut cursor, &mut self.figure) {
@@ -92,6 +96,8 @@ impl<'t> Parser<'t> {
                 expects.push(cursor);
             } else if is_goal(&cursor, &self.names) {
                 goals.push(cursor);
+            } else if is_allowance(&cursor, &self.names) {
+                allowed.push(cursor);
             } else {
                 statements.push(cursor);
             }
@@ -107,12 +113,15 @@ impl<'t> Parser<'t> {
         self.statements = self.parse_each(statements, parse_statement_line);
         self.expects = self.parse_each(expects, parse_expect);
         self.goals = self.parse_each(goals, parse_goal);
+        self.allowed = self.parse_each(allowed, parse_allowance);
     }
 
-    /// Parses the lines that a program has outside its workers: header lines and goals.
+    /// Parses the lines that a program has outside its workers: header lines, goals and `allow` lines.
     pub(crate) fn parse_scene(&mut self, lines: Vec<Cursor>) {
-        let goals = self.parse_headers(lines, false);
+        let rest = self.parse_headers(lines, false);
+        let (allowed, goals) = rest.into_iter().partition(|line| spells(line.peek().text, ALLOW));
         self.goals = self.parse_each(goals, parse_goal);
+        self.allowed = self.parse_each(allowed, parse_allowance);
     }
 
     /// Parses the header lines, and returns the others.
@@ -194,6 +203,7 @@ impl<'t> Parser<'t> {
             lines: self.statements,
             expects: self.expects,
             goals: self.goals,
+            allowed: self.allowed,
             misspelling,
         };
         settle_crashes(&mut timeline);

@@ -159,6 +159,12 @@ problems! {
     LockExpires = "lock-expires",
     /// An option such as `lost` or `delay`, for a step that always arrives at once.
     ArrivesAtOnce { word: Quote } = "arrives-at-once",
+    /// `allow` isn't followed by the name of a harm. `word` is empty if nothing follows.
+    UnknownHarm { word: Quote } = "unknown-harm",
+    /// `allow` names a property that does no harm by itself.
+    AllowedCause { cause: &'static str } = "allowed-cause",
+    /// An `allow` line has a second name.
+    SeveralHarms = "several-harms",
     ;
     NoWorker = "no-worker",
     OutsideWorker = "outside-worker",

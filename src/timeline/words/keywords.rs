@@ -8,6 +8,9 @@ pub(crate) const FIRST_WORDS: [&str; 6] = ["lock", "store", "client", "step", "e
 /// The words that start a goal. They aren't reserved: a client may have such a name.
 pub(crate) const GOALS: [&str; 2] = ["always", "finally"];
 
+/// The word that accepts a harm. It isn't reserved either.
+pub(crate) const ALLOW: &str = "allow";
+
 /// The words that put a sentence in quotes at the end of a line. Without the quotes, they're names.
 pub(crate) const REMARKS: [&str; 2] = ["note", "caption"];
 

@@ -28,7 +28,7 @@ pub(crate) use duration::{
 };
 pub(crate) use edit::merge_edits;
 pub(crate) use keywords::{
-    CLAIMS, FIRST_WORDS, FROM_READ, GOALS, REMARKS, UNSUPPORTED, WATCHDOG, is_claim,
+    ALLOW, CLAIMS, FIRST_WORDS, FROM_READ, GOALS, REMARKS, UNSUPPORTED, WATCHDOG, is_claim,
     is_like_a_keyword,
 };
 pub(crate) use layout::{LineLayout, format_line};

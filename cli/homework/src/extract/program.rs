@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 /// Lines that begin so are meant as code, even if they have an error.
 const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
 /// So are these, but they're no answer by themselves.
-const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
+const OTHER_WORDS: [&str; 5] = ["allow", "always", "client", "expect", "finally"];
 /// These begin a remark that isn't one of our comments: `read  <-- look here`.
 const REMARK_SIGNS: [&str; 5] = ["<-", "←", "--", "/*", "（"];
 

@@ -165,7 +165,7 @@ impl Assignment {
         }
     }
 
-    /// The student's text with the instructor's goals instead of their own.
+    /// The student's text with the instructor's goals and `allow` lines instead of their own.
     fn with_goals(&self, answer: &Document, lang: Lang) -> Result<Document, String> {
         let (given, own) = (&self.terms.document.parsed, &answer.parsed);
         keeps_scene(&given.timeline, &own.timeline, &self.terms.stores, lang)?;
@@ -233,10 +233,10 @@ fn contents(spec: &StoreSpec, cast: &Cast) -> BTreeSet<(String, Option<String>)>
     spec.rows.iter().flatten().map(|row| (name(*row), None)).chain(values).collect()
 }
 
-/// The numbers of the `always`, `finally` and `expect` lines.
+/// The numbers of the `always`, `finally`, `allow` and `expect` lines.
 fn goal_lines(parsed: &Parsed) -> BTreeSet<u32> {
     let expects = parsed.timeline.expects.iter().map(|it| it.number);
-    parsed.timeline.goals.iter().map(|it| it.line).chain(expects).collect()
+    parsed.timeline.goal_and_allow_lines().into_iter().chain(expects).collect()
 }
 
 fn line(parsed: &Parsed, number: u32) -> &str {

@@ -65,12 +65,13 @@ pub fn unproved(timeline: &str, claims: &[FinalClaim], explorer: Explorer) -> Op
     }
 }
 
-/// An `always` or `finally` line that's missed in another order would end the search early.
+/// An `always` or `finally` line that's missed in another order would end the search early, and an `allow` line
+/// could hide what the exercise asks about.
 fn without_goals(timeline: &str) -> String {
-    let parsed = parse(timeline);
+    let dropped = parse(timeline).timeline.goal_and_allow_lines();
     let mut text = String::new();
     for line in lines(timeline) {
-        if parsed.timeline.goals.iter().all(|goal| goal.line != line.number) {
+        if !dropped.contains(&line.number) {
             text.extend([&line.text, "\n"]);
         }
     }

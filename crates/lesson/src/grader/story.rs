@@ -163,12 +163,12 @@ impl Story {
         self.steps[first..end].iter()
     }
 
-    /// The topics of a line's steps, or else its first two words. An `expect` line is no part of the story.
+    /// The topics of a line's steps, or else its first two words. `expect` and `allow` lines are no part of the story.
     fn topics<'s>(&'s self, line: &'s Bare) -> Vec<Topic<'s>> {
         let mut topics: Vec<Topic> = self.steps_of(line).map(Step::topic).collect();
         let mut words = line.statement().split(' ');
         let first = words.next().unwrap_or_default();
-        if topics.is_empty() && first != "expect" {
+        if topics.is_empty() && !matches!(first, "expect" | "allow") {
             topics.push([first, words.next().unwrap_or_default()]);
         }
         topics

@@ -1,6 +1,7 @@
 //! What the prover gets of a claim, whichever syntax it's written in.
 
 use fencelab::{program::Document, timeline::with_plain_line_ends};
+use std::collections::BTreeSet;
 
 /// A claim's key, its proof and its fix.
 #[derive(Clone, Debug)]
@@ -50,7 +51,7 @@ impl FixProofs {
         with.faults.dedup();
 
         let is_sql = with.is_sql || self.without.is_sql;
-        let has_goals = !with.is_sql && !goal_lines(&with.text).is_empty();
+        let has_goals = !with.is_sql && has_goals(&with.text);
         let mut text = self.without.text.clone();
         if !has_goals && with.property.is_none() {
             with.property.clone_from(&claim.property);
@@ -66,19 +67,22 @@ impl FixProofs {
     }
 }
 
-/// A timeline or a program with the goals of `source` in place of its own. Its lines keep their numbers.
+/// A timeline or a program with the goals and `allow` lines of `source` in place of its own. Its lines keep their numbers.
 pub(super) fn with_goals_of(source: &str, text: &str) -> String {
     let [source, text] = [source, text].map(with_plain_line_ends);
-    let own = goal_lines(&text);
+    let own = goal_and_allow_lines(&text);
     let kept =
         (0..).zip(text.lines()).map(|(number, line)| if own.contains(&number) { "" } else { line });
 
-    let wanted = goal_lines(&source);
+    let wanted = goal_and_allow_lines(&source);
     let goals = (0..).zip(source.lines()).filter(|(number, _)| wanted.contains(number));
     kept.chain(goals.map(|(_, line)| line.trim())).flat_map(|line| [line, "\n"]).collect()
 }
 
-/// The lines with goals, from 0.
-pub(super) fn goal_lines(text: &str) -> Vec<u32> {
-    Document::parse(text).parsed.timeline.goals.iter().map(|goal| goal.line).collect()
+fn goal_and_allow_lines(text: &str) -> BTreeSet<u32> {
+    Document::parse(text).parsed.timeline.goal_and_allow_lines()
+}
+
+pub(super) fn has_goals(text: &str) -> bool {
+    !Document::parse(text).parsed.timeline.goals.is_empty()
 }

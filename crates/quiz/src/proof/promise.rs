@@ -1,6 +1,6 @@
 //! Judges one run, such as a picture's, by what a proof denies: a property, or goals.
 
-use super::claim::{Proof, goal_lines, with_goals_of};
+use super::claim::{Proof, has_goals, with_goals_of};
 use fencelab::{timeline::parse, verdict::Impact};
 
 /// What a claim or a fix promises about a picture.
@@ -14,7 +14,7 @@ impl<'a> Promise<'a> {
     /// The goals and the property of this proof.
     #[must_use]
     pub fn of(proof: &'a Proof) -> Self {
-        let has_goals = !proof.is_sql && !goal_lines(&proof.text).is_empty();
+        let has_goals = !proof.is_sql && has_goals(&proof.text);
         Self { goals: has_goals.then_some(&proof.text), property: proof.property.as_deref() }
     }
 

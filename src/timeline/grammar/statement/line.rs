@@ -3,7 +3,7 @@
 use super::{
     action::{ACTIONS, action_parser},
     fault::{parse_lock_fault, parse_store_fault},
-    lookahead::{is_goal, is_subject, lock_expiry, opening_keyword},
+    lookahead::{is_allowance, is_goal, is_harm, is_subject, lock_expiry, opening_keyword},
 };
 use crate::{
     time::Ms,
@@ -19,7 +19,7 @@ use crate::{
             symbols::{Symbol, SymbolTable},
         },
         words::{
-            FIRST_WORDS, GOALS, PieceKind, Span, Spanned, UNSUPPORTED, Word, closest_match,
+            ALLOW, FIRST_WORDS, GOALS, PieceKind, Span, Spanned, UNSUPPORTED, Word, closest_match,
             find_keyword, first_char, fold, is_ordinal, spells,
         },
     },
@@ -35,6 +35,7 @@ pub(crate) fn parse_statement_line(
         cursor.complete_with_names(NameKind::Subject);
         cursor.complete_with(&FIRST_WORDS);
         cursor.complete_with(&GOALS);
+        cursor.complete_with(&[ALLOW]);
     }
 
     let when = parse_label(cursor)?;
@@ -43,9 +44,11 @@ pub(crate) fn parse_statement_line(
         let wrong_words = Diagnostic::new(Problem::LockExpires, first.line, span);
         return Err(wrong_words.with_fix(span, "lease expires").into());
     }
-    // Header and `expect` lines have no time, so such a line only gets here if it has a label.
+    // Header, goal, `allow` and `expect` lines have no time, so such a line only gets here if it has a label.
     let timeless = opening_keyword(cursor, names).filter(|keyword| *keyword != "lease");
-    if timeless.is_some() || names.is_store(cursor.peek_second()) && is_goal(cursor, names) {
+    let is_timed_goal = names.is_store(cursor.peek_second()) && is_goal(cursor, names);
+    let is_timed_allowance = is_allowance(cursor, names) && is_harm(cursor.peek_second());
+    if timeless.is_some() || is_timed_goal || is_timed_allowance {
         names.mark_declared(timeless.unwrap_or_default());
         return Err(labelled.stray_piece());
     }
@@ -199,7 +202,8 @@ fn mistyped_keyword(cursor: &Cursor, names: &SymbolTable, first: Word) -> Option
         closest_match(first.text, &GOALS)
             .filter(|keyword| *keyword != first.text && names.is_store(cursor.peek().text))
     };
-    closest_match(first.text, &FIRST_WORDS).or_else(goal).map(str::to_owned)
+    let allow = || closest_match(first.text, &[ALLOW]).filter(|_| is_harm(cursor.peek().text));
+    closest_match(first.text, &FIRST_WORDS).or_else(goal).or_else(allow).map(str::to_owned)
 }
 
 /// `lease expires`, `lease of A expires`

@@ -2,11 +2,12 @@
 
 use super::{action::ACTIONS, fault::is_fault};
 use crate::timeline::{
+    ast::Harm,
     grammar::{
         cursor::Cursor,
         symbols::{Symbol, SymbolTable},
     },
-    words::{FIRST_WORDS, GOALS, PieceKind, Span, closest_match, find_keyword, spells},
+    words::{ALLOW, FIRST_WORDS, GOALS, PieceKind, Span, closest_match, find_keyword, spells},
 };
 
 /// The keyword that a line starts with. `Lock` and `clients` are valid names, too, and stay names before an action.
@@ -58,4 +59,19 @@ pub(crate) fn is_goal(cursor: &Cursor, names: &SymbolTable) -> bool {
         rest.take();
     }
     rest.kind() == Some(PieceKind::Operator) || names.lookup(first).is_none() && !is_subject(cursor)
+}
+
+/// Whether the line accepts a harm, and is no statement about something named `allow`.
+pub(crate) fn is_allowance(cursor: &Cursor, names: &SymbolTable) -> bool {
+    let first = cursor.peek().text;
+    if !spells(first, ALLOW) {
+        return false;
+    }
+    let is_name = names.lookup(first).is_some() || is_subject(cursor);
+    !is_name || is_harm(cursor.peek_second())
+}
+
+/// Whether the word is the name of a harm. No action or fault has such a name.
+pub(super) fn is_harm(word: &str) -> bool {
+    find_keyword(word, &Harm::ALL.map(Harm::as_text)).is_some()
 }

@@ -61,7 +61,7 @@ fn time(canvas: &Canvas, note: &NoteBox) -> Ms {
     let (timeline, run) = (canvas.story.timeline(), canvas.run);
     let Ok(place) = timeline.lines.binary_search_by_key(&note.line, |line| line.number) else {
         let expects = timeline.expects.iter().map(|expect| expect.number);
-        let goals = canvas.story.parsed.timeline.goals.iter().map(|goal| goal.line);
+        let goals = canvas.story.parsed.timeline.goal_and_allow_lines();
         let is_about_end = expects.chain(goals).any(|line| line == note.line);
         return if is_about_end { canvas.story.story_end() } else { Ms::ZERO };
     };
