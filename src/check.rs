@@ -34,7 +34,7 @@ impl Check {
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         if let Some(report) = &self.report {
-            return wording::report::answer(report, lang);
+            return wording::report::long_answer(report, lang);
         }
         if self.run.cut {
             return wording::cut(&self.run, lang);

@@ -18,7 +18,7 @@ use std::{fmt::Write as _, ops::ControlFlow, path::Path};
 /// The exit status for a search that stopped before its end.
 pub const STOPPED: u8 = 3;
 
-/// The exit status for a timeline in which nothing goes wrong, but that proves nothing.
+/// The exit status for a text in which nothing goes wrong, but that proves nothing.
 const NOTHING_TO_BREAK: u8 = 4;
 
 /// What to assume, and how far to go.
@@ -129,7 +129,7 @@ pub fn not_for_sql(flag: &str, lang: Lang) -> String {
 }
 
 /// Other texts that the answer points to.
-#[derive(serde::Serialize, Default)]
+#[derive(serde::Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Changes {
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -200,22 +200,20 @@ pub fn file(
     };
     let table = policies.then(|| explorer.policy_reports(&parsed, StoreId(0), go_on));
     let table = table.flatten().unwrap_or_default();
-    let change = |says: &str, text| Change { says: says.to_owned(), text };
-    let mut changes = Changes::default();
-    match (explored.answer, &explored.open) {
-        (explore::Answer::Broken, _) => {
-            let fix = explorer.remedy(&parsed, go_on);
-            changes.fix =
-                fix.map(|fix| change(&wording::remedy(&fix, &explored.cast, lang), fix.text));
-        }
-        (explore::Answer::Safe | explore::Answer::NothingToBreak, open) => {
-            let from_read = explorer.with_from_read(&parsed, go_on);
-            changes.from_read = from_read.map(|it| change(wording::from_read(lang), it));
-            changes.program =
-                open.clone().map(|it| change(wording::report::to_complete(lang), it.program));
-        }
-        (explore::Answer::Stopped, _) => {}
-    }
+    let is_broken = explored.answer == explore::Answer::Broken;
+    let fix = if is_broken { explorer.remedy(&parsed, go_on) } else { None };
+    let change = |says: &str, text: &str| Change { says: says.to_owned(), text: text.to_owned() };
+    let changes = Changes {
+        fix: fix.map(|fix| change(&wording::remedy(&fix, &explored.cast, lang), &fix.text)),
+        from_read: explored
+            .unused_read
+            .as_ref()
+            .map(|unused| change(wording::from_read(lang), &unused.text)),
+        program: explored
+            .open
+            .as_ref()
+            .map(|open| change(wording::report::to_complete(lang), &open.program)),
+    };
     let output = match as_json {
         true => json::explored(&explored, &changes, &table, lang),
         false => words(&explored, changes, lang) + &rows(&table, lang),
@@ -236,7 +234,7 @@ pub fn status(answer: explore::Answer) -> u8 {
 /// The answer as a timeline or a program with comments, so that it can be kept as a file.
 fn words(explored: &Report, changes: Changes, lang: Lang) -> String {
     let mut out = comment(&wording::report::long_answer(explored, lang));
-    match (explored.broken.iter().chain(&explored.harm).next(), changes.program) {
+    match (explored.first_example(), changes.program) {
         (Some(first), _) => out += &["\n", first.text.trim_end(), "\n"].concat(),
         (None, Some(program)) => out += &[&comment(&program.says), "\n", &program.text].concat(),
         (None, None) => {}
@@ -247,7 +245,7 @@ fn words(explored: &Report, changes: Changes, lang: Lang) -> String {
         let lines = near.text.split_once("\n\n").map_or("", |(_, lines)| lines);
         lines.lines().for_each(|line| out += &comment(line));
     }
-    for Change { says, .. } in [changes.fix, changes.from_read].into_iter().flatten() {
+    if let Some(Change { says, .. }) = changes.fix {
         out += &["\n", &comment(&says)].concat();
     }
     out.push('\n');

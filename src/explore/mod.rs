@@ -45,7 +45,7 @@ mod timed;
 
 pub use answer::{Explorer, PolicyReport, policy_reports, report};
 pub(crate) use findings::Slip;
-pub use findings::{Answer, Caveat, Finding, Near, Problem, Reason, Report};
+pub use findings::{Answer, Caveat, Finding, Near, Problem, Reason, Report, UnusedRead};
 pub(crate) use remedy::{Measure, RemedyChange};
 pub use scenario::{FaultKind, Options};
 

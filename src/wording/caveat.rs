@@ -1,7 +1,10 @@
 //! What is said along with the explorer's answer.
 
-use super::{Lang, pick, say};
-use crate::{explore::Caveat, ids::Cast};
+use super::{Lang, pick, report::problem, say};
+use crate::{
+    explore::{Caveat, Problem},
+    ids::Cast,
+};
 
 pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
     match caveat {
@@ -10,6 +13,19 @@ pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
             say!(lang,
                 zh: "{lock}永不过期，持有者一旦崩溃，锁就永远被占着，只能手动释放。",
                 en: "A holder's crash leaves {lock} held for ever: it never expires, so somebody has to free it by hand.")
+        }
+        Caveat::Allowed(harms) => {
+            let problems: Vec<Problem> = harms.iter().map(|harm| Problem::from(*harm)).collect();
+            let names: Vec<&str> = problems.iter().map(|one| problem(*one, lang)).collect();
+            let names = names.join(pick!(lang, zh: "、", en: ", "));
+            let lines = allow_lines(&problems, lang);
+            say!(lang, zh: "文本允许的损害：{names}（{lines}）。", en: "The text allows this harm: {names} ({lines}).")
+        }
+        Caveat::GoalsHold(problems) => {
+            let lines = allow_lines(problems, lang);
+            say!(lang,
+                zh: "目标都成立，但有损害就不算安全。如果这种损害可以接受，就加上{lines}。",
+                en: "The goals hold, but a design that does harm isn't safe. If you accept that harm, add {lines}.")
         }
         Caveat::IgnoredDenial { client, line } => {
             let client = cast.client(*client);
@@ -44,4 +60,11 @@ pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
             say!(lang, zh: "没有哪种顺序执行到第{lines}行。", en: "No order reached line{plural} {lines}.")
         }
     }
+}
+
+fn allow_lines(problems: &[Problem], lang: Lang) -> String {
+    let mut lines: Vec<String> =
+        problems.iter().map(|harm| format!("`allow {}`", harm.as_text())).collect();
+    lines.dedup();
+    lines.join(pick!(lang, zh: "和", en: " and "))
 }

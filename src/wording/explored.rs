@@ -2,7 +2,7 @@
 
 use super::{Lang, fault_kinds, pick, say};
 use crate::{
-    explore::{FaultKind, Near, Options},
+    explore::{FaultKind, Near, Options, Report},
     run::run,
     timeline::{ast::Property, parse},
 };
@@ -54,13 +54,9 @@ pub(super) fn in_every_order(
 }
 
 /// What the answer relies on.
-pub(super) fn assumed(
-    options: &Options,
-    is_program: bool,
-    has_expects: bool,
-    lang: Lang,
-) -> Vec<&'static str> {
-    let Options { short_pauses, clocks_agree, in_order, .. } = *options;
+pub(super) fn assumed(report: &Report, lang: Lang) -> Vec<&'static str> {
+    let Report { options, is_program, has_expects, has_own_clocks, .. } = *report;
+    let Options { short_pauses, clocks_agree, in_order, .. } = options;
     let mut all = vec![
         match short_pauses {
             true => {
@@ -71,6 +67,9 @@ pub(super) fn assumed(
             }
         },
         match clocks_agree {
+            true if has_own_clocks => {
+                pick!(lang, zh: "时钟的快慢和跳变以文本为准", en: "Clocks run and jump only as the text says.")
+            }
             true => pick!(lang, zh: "时钟一致", en: "Clocks agree."),
             false => pick!(lang, zh: "时钟可能不一致", en: "Clocks may disagree."),
         },
@@ -103,13 +102,13 @@ pub(super) fn assumed(
     all
 }
 
-/// What is said if something can only go wrong once writes have `from read`.
+/// What is said of [`UnusedRead::text`](crate::explore::UnusedRead::text).
 #[must_use]
 pub fn from_read(lang: Lang) -> &'static str {
     pick!(
         lang,
-        zh: "这里假定写入的内容和读到的无关。如果有关，就要给写入加上`from read`，那样仍可能出错。",
-        en: "This is about writes that don't depend on what was read. If yours do, say `from read`: then it can still go wrong."
+        zh: "加上`from read`，就能看到出错的顺序。",
+        en: "With `from read`, you can see the order that goes wrong."
     )
 }
 

@@ -9,30 +9,35 @@ use crate::{
 /// The changes after which nothing can go wrong, and what they leave to the reader.
 #[must_use]
 pub fn remedy(remedy: &Remedy, cast: &Cast, lang: Lang) -> String {
-    let (measures, becomes_program, may_overlap) = match &remedy.change {
-        RemedyChange::Fence { stores, clients } => return fence(stores, clients, cast, lang),
-        RemedyChange::Measures { measures, becomes_program, may_overlap } => {
-            (measures, *becomes_program, *may_overlap)
+    let mut sentences = match &remedy.change {
+        RemedyChange::Fence { stores, clients } => vec![fence(stores, clients, cast, lang)],
+        RemedyChange::Measures { measures, becomes_program } => {
+            of_measures(measures, *becomes_program, lang)
         }
     };
+    if remedy.adds_allow_line {
+        sentences.push(say!(lang,
+            zh: "任务仍可能同时执行，这是租约防不住的，所以改法还加了一行`allow job-ran-twice`。",
+            en: "Jobs can still overlap, which no lease prevents, so the fix also adds the line `allow job-ran-twice`."));
+    } else if remedy.may_overlap {
+        sentences.push(say!(lang, zh: "任务仍可能同时执行。", en: "Jobs can still overlap."));
+    }
+    sentences.join(pick!(lang, zh: "", en: " "))
+}
 
+fn of_measures(measures: &[Measure], becomes_program: bool, lang: Lang) -> Vec<String> {
     let changes: Vec<String> = measures.iter().map(|measure| change(*measure, lang)).collect();
     let changes = changes.join(pick!(lang, zh: "；", en: ", and "));
-    let first = say!(lang, zh: "改法：{changes}。", en: "The fix: {changes}.");
 
-    let mut sentences = vec![first.as_str()];
-    sentences.extend(measures.iter().filter_map(|measure| caveat(*measure, lang)));
-    if may_overlap {
-        sentences.push(pick!(lang,
-            zh: "任务仍可能同时执行，但不会违反目标。",
-            en: "Jobs can still overlap, but the goals hold."));
-    }
+    let mut sentences = vec![say!(lang, zh: "改法：{changes}。", en: "The fix: {changes}.")];
+    sentences
+        .extend(measures.iter().filter_map(|measure| caveat(*measure, lang)).map(str::to_owned));
     if becomes_program {
-        sentences.push(pick!(lang,
+        sentences.push(say!(lang,
             zh: "这要用到条件，所以时间线会改写成程序，不带原来的时刻和故障。",
             en: "The fix needs a condition, so the timeline becomes a program, without its times and faults."));
     }
-    sentences.join(pick!(lang, zh: "", en: " "))
+    sentences
 }
 
 /// The stores that check tokens now, and the clients that raise the watermark.
@@ -124,9 +129,6 @@ fn change(measure: Measure, lang: Lang) -> String {
         Measure::Consensus => say!(lang,
             zh: "用etcd这类基于共识的锁服务（`tokens log`），令牌递增，切换时不丢锁",
             en: "the lock service uses consensus, like etcd (`tokens log`), so tokens grow and a failover loses no grant"),
-        Measure::EndlessLease => say!(lang,
-            zh: "让锁永不过期（`lease forever`），其他客户端排队",
-            en: "clients queue for a lock that never expires (`lease forever`)"),
         Measure::Claim => say!(lang,
             zh: "先用唯一键插入一条任务记录（`accepts absent`），插入成功才执行任务",
             en: "a worker runs a job only if it's the first to insert that job's row (`accepts absent`)"),
@@ -144,9 +146,6 @@ fn caveat(measure: Measure, lang: Lang) -> Option<&'static str> {
         Measure::SharedKeys => Some(pick!(lang,
             zh: "前提是内容相同的写入属于同一个操作。",
             en: "This assumes that equal writes are the same operation.")),
-        Measure::EndlessLease => Some(pick!(lang,
-            zh: "代价是持有者崩溃后，要有人手动释放锁。",
-            en: "If a holder crashes, somebody has to free the lock by hand.")),
         Measure::Claim => Some(pick!(lang,
             zh: "代价是执行者中途崩溃后，任务不会自动重做。",
             en: "If that worker crashes, no other finishes the job.")),

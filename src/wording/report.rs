@@ -99,10 +99,15 @@ fn named_task(report: &Report, lang: Lang) -> Option<String> {
 }
 
 fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
-    let waiting =
-        report.harm.iter().find(|it| matches!(it.problem, Problem::Deadlock | Problem::Starved));
     if let Some(slip) = &report.slip {
         return not_proved_for(slip, lang);
+    }
+    if let Some(unused) = &report.unused_read {
+        let line = unused.line + 1;
+        let harm = problem(unused.problem, lang);
+        return say!(lang,
+            zh: "不能证明安全：第{line}行读到的值没有用到。如果写入的值是用它算出来的，就给写入加上`from read`，那样可能出错：{harm}。如果不是，就删掉这次读取。",
+            en: "Not proved safe: nothing uses what is read on line {line}. If the written value is computed from it, end the write with `from read`, and it can go wrong: {harm}. If not, take out the read.");
     }
     match (report.answer, report.broken.first()) {
         (_, Some(Finding { problem: Problem::Property(_), .. })) => {
@@ -114,7 +119,12 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
         }
         (Answer::Safe, _) => {
             let safe = safe(report, states, lang);
-            match names(&report.harm, lang) {
+            // Only a grader's answer, which keeps to its goals, can be safe with harm that nobody has allowed.
+            let mut harm = report.harm.clone();
+            harm.retain(|finding| {
+                !report.allowed().iter().any(|allowed| finding.problem == (*allowed).into())
+            });
+            match names(&harm, lang) {
                 harm if harm.is_empty() => safe,
                 harm => {
                     say!(lang, zh: "{safe}但仍可能发生：{harm}。", en: "{safe} But this can happen: {harm}.")
@@ -132,7 +142,7 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
                 zh: "提前停止：试到第{states}个状态，还没有出错。这不能证明它安全。",
                 en: "Stopped early, at state {states}. Nothing went wrong so far, but that's no proof.")
         }
-        _ => match (report.reason, waiting, &report.open) {
+        _ => match (report.reason, report.first_example(), &report.open) {
             (Some(Reason::Deadlock | Reason::Starved), Some(waiting), _) => {
                 let what = finding(waiting, lang);
                 say!(lang, zh: "不能证明安全。{what}", en: "Not proved safe. {what}")
@@ -200,6 +210,9 @@ fn safe(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let only = if has_every_kind { &[] } else { &report.fault_kinds[..] };
     let faults = faults_max(report);
     let safe = in_every_order(&Options { faults, ..report.options }, states, only, lang);
+    if report.goals.is_empty() && !report.allowed().is_empty() {
+        return say!(lang, zh: "{safe}：除了文本允许的，没有别的损害。", en: "{safe}: it does no harm besides what the text allows.");
+    }
     let is_foreign_release = |caveat: &Caveat| {
         matches!(caveat, Caveat::ForeignRelease { .. } | Caveat::ForeignReleasePossible)
     };
@@ -314,7 +327,7 @@ pub fn finding(finding: &Finding, lang: Lang) -> String {
 #[doc(hidden)]
 #[must_use]
 pub fn assumptions(report: &Report, lang: Lang) -> Vec<&'static str> {
-    let mut all = assumed(&report.options, report.is_program, report.has_expects, lang);
+    let mut all = assumed(report, lang);
     if report.options.short_pauses {
         all.insert(1, pick!(lang,
             zh: "算的是租约剩下的时间：有看门狗时，暂停要短于租约减去续期间隔。没有租约的客户端可以暂停任意久",

@@ -131,10 +131,9 @@ fn what_overtakes_a_write_in_the_timeline_may_do_so_in_every_order() {
 #[test]
 fn an_answer_says_if_it_depends_on_what_writes_are_made_from() {
     let text = [SCENE, &OLD_READ.replace(" from read", "")].concat();
-    assert_eq!(tried(&text, Options::default()).answer, Answer::Safe);
-    let changed = Explorer::new(Options::default())
-        .with_from_read(&parse(&text), &mut |_| ControlFlow::Continue(()));
-    assert_eq!(changed, Some([SCENE, OLD_READ].concat()));
+    let report = tried(&text, Options::default());
+    assert_eq!(report.answer, Answer::NothingToBreak);
+    assert_eq!(report.unused_read.map(|unused| unused.text), Some([SCENE, OLD_READ].concat()));
 }
 
 #[test]

@@ -42,6 +42,7 @@ mod program_language;
 mod properties;
 mod remedies;
 mod reschedule;
+mod safe;
 mod simulation;
 mod slips;
 mod stored_timelines;

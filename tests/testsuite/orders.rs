@@ -14,7 +14,7 @@ use std::{collections::BTreeSet, ops::ControlFlow};
 
 /// Checks one in `rarity` of the usual number of cases, and lists the shortest that fail. `check` returns whether a case
 /// has tested anything: at least one in `useful` has to.
-fn check_all<T>(
+pub fn check_all<T>(
     cases: impl Strategy<Value = T>,
     (rarity, useful): (usize, usize),
     check: impl Fn(T) -> Result<bool, String>,
@@ -179,8 +179,7 @@ fn every_example_replays_and_only_size_stops_a_search() {
             }
         }
         let own = parse(&program::parse(&text).program().map_or(text.clone(), |it| it.in_turn()));
-        let does_harm =
-            report.goals.is_empty() && run(&own.timeline).outcome.impact() == Impact::Harm;
+        let does_harm = run(&own.timeline).outcome.impact() == Impact::Harm;
         if report.answer != Answer::Broken
             && (does_harm || report.bounds.contains(&Bound::Unconfirmed))
         {

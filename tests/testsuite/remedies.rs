@@ -79,6 +79,19 @@ fn a_watchdog_is_a_fix_only_if_pauses_are_short() {
     let (fixed, _) = offered(text, short).expect("there's one");
     assert_eq!(fixed, text.replace("40s", "40s renewing every 10s"));
 
-    // A lease that never expires is no fix either, if its holder can crash.
-    assert_eq!(offered(text, Options { faults: 1, ..Options::default() }), None);
+    // Only a lease that never expires would keep the jobs apart, and one crash would block that lock for good.
+    assert_eq!(offered(text, Options::default()), None);
+}
+
+#[test]
+fn a_job_with_a_watchdog_gets_the_raise_and_may_still_overlap() {
+    let allowing = include_str!("../cases/verdicts/heartbeat.broken.tl");
+    let raised = allowing.replace("  read\n", "  raise\n  read\n");
+    let fix = "The fix: everyone raises the watermark before reading. Jobs can still overlap";
+    assert_eq!(offered(allowing, Options::default()), Some((raised.clone(), format!("{fix}."))));
+
+    let line = "allow job-ran-twice\n";
+    let (fixed, sentence) = offered(&allowing.replace(line, ""), Options::default()).expect("there's one");
+    assert_eq!(fixed, format!("{}\n{line}", raised.replace(line, "")));
+    assert!(sentence.starts_with(fix) && sentence.contains("adds the line"), "{sentence}");
 }

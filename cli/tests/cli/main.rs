@@ -25,6 +25,7 @@ mod sql;
 mod sql_leases;
 mod students;
 mod terminal;
+mod verdicts;
 mod workbooks;
 mod workflows;
 mod wrapped;

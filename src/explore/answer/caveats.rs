@@ -10,7 +10,7 @@ use crate::{
     },
     run::Run,
     sim::EventKind,
-    timeline::ast::Property,
+    timeline::ast::{Harm, Property},
 };
 
 /// The caveats that any answer can have. `asked` are the options before the text had its say.
@@ -30,6 +30,12 @@ pub(super) fn caveats(
         let endless =
             scenario.locks().filter(|lock| scenario.never_expires(*lock) && is_taken(*lock));
         caveats.extend(endless.map(Caveat::StuckAfterCrash));
+    }
+
+    let timeline = &world.rules.scenario.timeline;
+    let allowed: Vec<Harm> = Harm::ALL.into_iter().filter(|harm| timeline.allows(*harm)).collect();
+    if !allowed.is_empty() {
+        caveats.push(Caveat::Allowed(allowed));
     }
 
     caveats.extend(ignored_denial);

@@ -2,28 +2,31 @@
 
 use super::{
     caveats::{caveats, caveats_of_safe},
-    explorer::Explorer,
+    explorer::{Explorer, Scope},
     gentlest::{Gentlest, gentlest},
     untested::{open_line, why_untested},
 };
 use crate::{
     explore::{
         example::{Discovery, Example, Found, Wanted, find, with_missed_goal},
-        findings::{Answer, Bound, Finding, Problem, Reason, Report, Slip, Subject, risks},
+        findings::{Answer, Bound, Caveat, Finding, Problem, Reason, Report, Slip, Subject, risks},
         model::{ModelProperty, PropertySet, World},
         scenario::harms_by_being_slow,
         search::Progress,
     },
     run::run,
     time::Ms,
-    timeline::{ast::Property, parse},
+    timeline::{
+        ast::{Harm, Property},
+        parse,
+    },
     verdict::starved,
 };
 
 pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progress) -> Report {
     let Subject { scenario, own, run, .. } = subject;
     let mut world = explorer.world(subject);
-    let evidence = Evidence::gather(subject, &mut world, explorer.decisive(scenario), progress);
+    let evidence = Evidence::gather(subject, &mut world, explorer, progress);
     let Evidence { decisive, ref found, ref first, .. } = evidence;
 
     let harm = evidence.harm_that_does_not_decide();
@@ -45,9 +48,10 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
         broken: evidence.findings(decisive),
         worst: (evidence.shown & decisive).iter().next().map(|worst| evidence.finding(worst)),
         harm,
-        possible: evidence.findings(PropertySet::all() - needs_attention() - decisive),
+        possible: evidence.findings(PropertySet::all() - PropertySet::harm() - decisive),
         near: first.near.clone(),
         open: open.and_then(|open| open_line(&world, open)),
+        unused_read: None,
         caveats: Vec::new(),
         bounds: evidence.bounds(answer),
         orders: found.searched.orders,
@@ -59,12 +63,17 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
         goals: own.timeline.goals.iter().map(|goal| goal.span.of(own.text()).to_owned()).collect(),
         is_program: scenario.is_program,
         has_expects: !scenario.is_program && !own.timeline.expects.is_empty(),
+        has_own_clocks: scenario.has_own_clocks(),
         cast: scenario.timeline.cast.clone(),
         risks: Default::default(),
         slip: subject.slip.clone().filter(|slip| reason == Some(slip.reason())),
     };
 
     report.caveats = caveats(&report, &world, explorer.options, first.ignored_denial.clone());
+    if explorer.scope == Scope::Design && evidence.is_broken_in_spite_of_goals() {
+        let problems = report.broken.iter().map(|finding| finding.problem);
+        report.caveats.push(Caveat::GoalsHold(problems.collect()));
+    }
     if answer == Answer::Safe {
         let progress = &mut |states: u32| progress(states.saturating_add(found.searched.states));
         let of_safe = caveats_of_safe(&mut world, run, found.searched.violated, progress);
@@ -74,11 +83,6 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
         report.risks = risks(&world, run);
     }
     report
-}
-
-/// What an answer lists as harm, whether or not that decides it.
-fn needs_attention() -> PropertySet {
-    PropertySet::harm() | PropertySet::waiting()
 }
 
 /// Everything that the searches and the text's own run have shown.
@@ -99,9 +103,10 @@ impl<'e> Evidence<'e> {
     fn gather(
         subject: &'e Subject,
         world: &mut World,
-        decisive: PropertySet,
+        explorer: Explorer,
         progress: &mut Progress,
     ) -> Self {
+        let mut decisive = explorer.decisive(&subject.scenario);
         // Of these two, it's enough to know that they happen.
         let without_example = [ModelProperty::LateWrite, ModelProperty::ForeignRelease];
         let wanted = (PropertySet::all() - PropertySet::from_iter(without_example)) | decisive;
@@ -111,6 +116,11 @@ impl<'e> Evidence<'e> {
         let mut shown = own & wanted;
         for discovery in &found.discoveries {
             shown |= discovery.property;
+        }
+
+        // A missed goal is what the author has asked about, so the answer leads with that, and lists any harm apart.
+        if explorer.scope == Scope::Design && shown.contains(ModelProperty::GoalMissed) {
+            decisive = ModelProperty::GoalMissed.into();
         }
 
         // An undecided property gets another chance here, since gentler assumptions leave fewer paths to try.
@@ -142,6 +152,12 @@ impl<'e> Evidence<'e> {
             && !self.subject.run.cut
     }
 
+    fn is_broken_in_spite_of_goals(&self) -> bool {
+        let may_miss_goal = (self.shown | self.found.undecided).contains(ModelProperty::GoalMissed);
+        let has_goals = !self.subject.scenario.timeline.goals.is_empty();
+        self.is_broken() && has_goals && self.found.searched.complete && !may_miss_goal
+    }
+
     fn holds(&self) -> bool {
         self.is_complete() && !self.is_broken()
     }
@@ -153,11 +169,14 @@ impl<'e> Evidence<'e> {
             return self.subject.slip.as_ref().map(Slip::reason);
         }
 
-        let has = |problem| harm.iter().any(|finding| finding.problem == problem);
-        if has(Problem::Deadlock) {
+        let timeline = &self.subject.scenario.timeline;
+        let has = |kind: Harm| {
+            !timeline.allows(kind) && harm.iter().any(|finding| finding.problem == kind.into())
+        };
+        if has(Harm::Deadlock) {
             return Some(Reason::Deadlock);
         }
-        if has(Problem::Starved) {
+        if has(Harm::Starved) {
             return Some(Reason::Starved);
         }
         if self.discovery(ModelProperty::Open).is_some() {
@@ -201,7 +220,7 @@ impl<'e> Evidence<'e> {
 
     fn harm_that_does_not_decide(&self) -> Vec<Finding> {
         let Subject { scenario, own, run, .. } = self.subject;
-        let properties = needs_attention() - self.decisive;
+        let properties = PropertySet::harm() - self.decisive;
         let starves = !scenario.is_program
             && !self.shown.contains(ModelProperty::NoToken)
             && starved(&own.timeline, &run.events).is_some();
@@ -221,7 +240,7 @@ impl<'e> Evidence<'e> {
         // These would be listed if they had an example. A search that has stopped says already that it lists too little.
         let mut unconfirmed = (self.found.unconfirmed & self.decisive) - self.first.property();
         if answer != Answer::Stopped {
-            unconfirmed |= (self.found.undecided & needs_attention()) - self.shown;
+            unconfirmed |= (self.found.undecided & PropertySet::harm()) - self.shown;
         }
         let mut examples = self.shown.iter().filter_map(|property| self.example(property));
 

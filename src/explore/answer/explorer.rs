@@ -26,15 +26,30 @@ pub struct Explorer {
     pub(crate) options: Options,
     fault_kinds: FaultKinds,
     pub(super) reductions: Reductions,
-    /// What a claim denies, if it tries the proof of one.
-    stake: Option<Stake>,
+    pub(super) scope: Scope,
+}
+
+/// What the explorer is asked about.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Scope {
+    /// Is this design safe? A missed goal or any harm says no.
+    Design,
+    /// Does this answer do what its exercise asks? The exercise's goals decide, and harm only if it has none.
+    Exercise,
+    /// Is this claim true? As for an exercise, but what the claim denies decides along with the goals.
+    Claim(Stake),
 }
 
 impl Explorer {
     /// With these options.
     #[must_use]
     pub fn new(options: Options) -> Self {
-        Self { options, fault_kinds: FaultKinds::all(), reductions: Reductions::ALL, stake: None }
+        Self {
+            options,
+            fault_kinds: FaultKinds::all(),
+            reductions: Reductions::ALL,
+            scope: Scope::Design,
+        }
     }
 
     /// For the proof of a claim. Its stake and the text's goals decide the answer, and faults only hit writes, as in a
@@ -46,8 +61,15 @@ impl Explorer {
             options: Options { states_max, ..terms.options() },
             fault_kinds: terms.fault_kinds(),
             reductions: Reductions::ALL,
-            stake: Some(terms.stake),
+            scope: Scope::Claim(terms.stake),
         }
+    }
+
+    /// For grading. A text's goals alone decide the answer if it has any, and each write is taken as it's written.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_exercise(self) -> Self {
+        Self { scope: Scope::Exercise, ..self }
     }
 
     /// Its options.
@@ -82,27 +104,28 @@ impl Explorer {
     }
 
     pub(super) fn is_for_claim(self) -> bool {
-        self.stake.is_some()
+        matches!(self.scope, Scope::Claim(_))
     }
 
-    /// What makes a text broken: its goals and a claim's stake or, without either, any harm.
+    /// The properties whose violation makes a text broken.
     pub(super) fn decisive(self, scenario: &Scenario) -> PropertySet {
-        let mut named = match self.stake {
-            None | Some(Stake::Goals) => PropertySet::EMPTY,
-            Some(Stake::Property(property)) => PropertySet::of_judge(property),
-            Some(Stake::ForeignRelease) => ModelProperty::ForeignRelease.into(),
+        let mut named = match self.scope {
+            Scope::Claim(Stake::Property(property)) => PropertySet::of_judge(property),
+            Scope::Claim(Stake::ForeignRelease) => ModelProperty::ForeignRelease.into(),
+            Scope::Claim(Stake::Goals) | Scope::Exercise | Scope::Design => PropertySet::EMPTY,
         };
         if !scenario.timeline.goals.is_empty() {
             named |= ModelProperty::GoalMissed;
         }
-
-        if !named.is_empty() {
-            named
-        } else if scenario.is_program {
-            PropertySet::harm() | PropertySet::waiting()
-        } else {
-            PropertySet::harm()
+        if self.scope != Scope::Design && !named.is_empty() {
+            return named;
         }
+
+        let mut harm = PropertySet::harm() - PropertySet::allowed_by(&scenario.timeline);
+        if !scenario.is_program {
+            harm -= PropertySet::waiting();
+        }
+        named | harm
     }
 
     /// A text, ready for a search by this explorer. `None` if it has errors.
@@ -127,7 +150,7 @@ impl Explorer {
     pub(super) fn world(self, subject: &Subject) -> World<'_> {
         World::new(Rules {
             scenario: &subject.scenario,
-            options: relax(self.options, &subject.run, &subject.own.timeline),
+            options: relax(self.options, &subject.run),
             fault_kinds: self.fault_kinds(subject.scenario.is_program),
             reductions: self.reductions,
         })

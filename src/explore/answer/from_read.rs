@@ -1,66 +1,79 @@
-//! Writes after a read. If nothing says `from read`, their values don't depend on what was read. Whoever wrote the
-//! timeline may have meant that they do.
+//! Finds the values that are written after a read that nothing uses. As written, such a value doesn't depend on the read,
+//! so no update can get lost. But its author has probably just forgotten `from read`.
 
-use super::explorer::Explorer;
-use crate::explore::{
-    findings::{Answer, Subject},
-    scenario::Step,
+use crate::{
+    explore::{
+        findings::Subject,
+        scenario::{Need, Scenario, Script, Step},
+    },
+    timeline::{Parsed, ast::Action, editor::append_to_line},
 };
-use crate::timeline::{
-    Parsed,
-    ast::{Action, Line},
-    editor::append_to_line,
-    parse,
-};
-use std::ops::ControlFlow;
 
-impl Explorer {
-    /// The text with `from read` in each write that comes after a read, if something can go wrong then.
-    #[doc(hidden)]
-    pub fn with_from_read(
-        self,
-        parsed: &Parsed,
-        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-    ) -> Option<String> {
-        let text = with_from_read(parsed)?;
-        (self.report(&parse(&text), progress)?.answer == Answer::Broken).then_some(text)
-    }
+/// A text as its author may have meant it.
+pub(super) struct WithFromRead {
+    /// The line of the first read that nothing uses, from 0.
+    pub(super) read_line: u32,
+    pub(super) text: String,
 }
 
-/// `None` if no write comes after a read without saying so.
-fn with_from_read(parsed: &Parsed) -> Option<String> {
-    let (scenario, mut ends) = (Subject::new(parsed)?.scenario, Vec::new());
-    let end = |line: u32| match scenario.is_program {
-        true => Some(append_to_line(parsed, line, "").span.end),
-        false => {
-            // A write that `-> storage accepts` implies has no options.
-            let writes = |it: &&Line| Step::new(it.statement.clone(), line).write().is_some();
-            parsed
-                .timeline
-                .lines
-                .iter()
-                .find(|it| it.number == line)
-                .filter(writes)
-                .map(|it| it.span.end)
-        }
-    };
-    for script in &scenario.scripts {
-        let mut read = Vec::new();
-        for step in scenario.steps_of(&script.code) {
-            if let Some(Action::Read { store, row, .. }) = step.action() {
-                read.push((*store, *row));
-            } else if step
-                .write()
-                .is_some_and(|it| !it.adds && !it.from_read && read.contains(&(it.store, it.row)))
-            {
-                ends.extend(end(step.line));
-            }
+/// The text with `from read` in each write that sets a value after an unused read. `None` if there's no such write.
+pub(super) fn with_from_read(parsed: &Parsed) -> Option<WithFromRead> {
+    let scenario = Subject::new(parsed)?.scenario;
+    let blind_writes = scenario.scripts.iter().flat_map(|script| blind_writes(&scenario, script));
+    let mut read_lines = Vec::new();
+    let mut ends = Vec::new();
+    for BlindWrite { read, write } in blind_writes {
+        if let Some(end) = end_of_write(parsed, &scenario, write.line) {
+            read_lines.push(read.line);
+            ends.push(end);
         }
     }
+
+    // Workers share lines. The last line is changed first, so that the places of the others stay the same.
     ends.sort_unstable();
     ends.dedup();
+    let read_line = read_lines.into_iter().min()?;
     let mut text = parsed.text().to_owned();
-    // From the end, so that the places of the others stay the same.
-    ends.iter().rev().for_each(|end| text.insert_str(*end as usize, " from read"));
-    (!ends.is_empty()).then_some(text)
+    for end in ends.into_iter().rev() {
+        text.insert_str(end as usize, " from read");
+    }
+    Some(WithFromRead { read_line, text })
+}
+
+/// A write that sets a row's value, and an earlier read of that row that nothing uses.
+struct BlindWrite<'s> {
+    read: &'s Step,
+    write: &'s Step,
+}
+
+fn blind_writes<'s>(scenario: &'s Scenario, script: &'s Script) -> Vec<BlindWrite<'s>> {
+    let mut blind = Vec::new();
+    for (place, op) in script.code.iter().enumerate() {
+        let Some(read) = op.statement().map(|step| &scenario.steps[step]) else { continue };
+        let Some(&Action::Read { store, row, .. }) = read.action() else { continue };
+        let needs = &script.needs[place + 1];
+        if needs.contains(&Need::Value) || needs.contains(&Need::Row(store, row)) {
+            continue;
+        }
+
+        // A store's own `+1` needs no read, so only values that are set count.
+        let sets_row = |step: &&Step| {
+            step.write().is_some_and(|write| {
+                write.store == store && write.row == row && !write.adds && !write.from_read
+            })
+        };
+        let later = scenario.steps_of(&script.code[place + 1..]);
+        blind.extend(later.filter(sets_row).map(|write| BlindWrite { read, write }));
+    }
+    blind
+}
+
+/// Where `from read` goes in the line of a write. `None` for a write that `-> storage accepts` only implies.
+fn end_of_write(parsed: &Parsed, scenario: &Scenario, number: u32) -> Option<u32> {
+    if scenario.is_program {
+        return Some(append_to_line(parsed, number, "").span.end);
+    }
+    let line = parsed.timeline.lines.iter().find(|line| line.number == number)?;
+    let is_write = Step::new(line.statement.clone(), number).write().is_some();
+    is_write.then_some(line.span.end)
 }

@@ -100,8 +100,7 @@ fn best(
 /// Adds what helps to understand a discovery. That takes the world in which its path was found.
 fn explained(world: &mut World, discovery: Discovery, asked: Options) -> Gentlest {
     let ignored_denial = ignored_denial(world, &discovery.path);
-    let wrong = PropertySet::harm() | ModelProperty::GoalMissed;
     let is_timeline = !world.rules.scenario.is_program;
-    let near = if is_timeline { near(world, &discovery, wrong, asked) } else { None };
+    let near = if is_timeline { near(world, &discovery, asked) } else { None };
     Gentlest { discovery: Some(discovery), near, ignored_denial, holds_with_short_pauses: false }
 }

@@ -1,9 +1,13 @@
 //! The way into the explorer: a text goes in, and its report comes out.
 
-use super::{decide::decide, explorer::Explorer};
+use super::{
+    decide::decide,
+    explorer::{Explorer, Scope},
+    from_read::with_from_read,
+};
 use crate::{
     explore::{
-        findings::{Answer, Bound, Report, Subject},
+        findings::{Answer, Bound, Reason, Report, Subject, UnusedRead},
         model::ModelProperty,
         scenario::{Options, scaled},
         search::{Progress, Search},
@@ -32,6 +36,30 @@ impl Explorer {
         parsed: &Parsed,
         progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
     ) -> Option<Report> {
+        let report = self.report_as_written(parsed, progress)?;
+        let holds = report.answer == Answer::Safe || report.reason == Some(Reason::NoLateWrite);
+        if !holds || self.scope != Scope::Design {
+            return Some(report);
+        }
+
+        // A design is safe only if it also holds with each `from read` that its author may have forgotten.
+        let Some(meant) = with_from_read(parsed) else { return Some(report) };
+        let progress = &mut |states: u32| progress(states.saturating_add(report.states));
+        let other = self.report_as_written(&parse(&meant.text), progress)?;
+        if let Some(finding) = other.broken.first() {
+            let unused =
+                UnusedRead { line: meant.read_line, text: meant.text, problem: finding.problem };
+            return Some(Report {
+                answer: Answer::NothingToBreak,
+                reason: Some(Reason::UnusedRead),
+                unused_read: Some(unused),
+                ..report
+            });
+        }
+        Some(if other.answer == Answer::Stopped { other } else { report })
+    }
+
+    fn report_as_written(self, parsed: &Parsed, progress: &mut Progress) -> Option<Report> {
         let subject = self.subject(parsed)?;
         let report = decide(&subject, self, progress);
 

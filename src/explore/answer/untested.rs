@@ -4,7 +4,7 @@ use super::{as_program::as_program, explorer::Explorer};
 use crate::{
     explore::{
         example::Discovery,
-        findings::{OpenLine, Reason, Subject},
+        findings::{OpenLine, Reason, Subject, goals_test_something},
         model::{ModelProperty, PropertySet, World},
         scenario::{Scenario, Step},
     },
@@ -31,7 +31,7 @@ pub(super) fn why_untested(
     // The prover of a claim asks `Report::risks` what was tested.
     let is_tested = explorer.is_for_claim()
         || violated.contains(ModelProperty::LateWrite)
-        || !scenario.timeline.goals.is_empty()
+        || goals_test_something(scenario, &subject.run)
         || collides(scenario);
     (!is_tested).then_some(Reason::NoLateWrite)
 }

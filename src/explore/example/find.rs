@@ -170,7 +170,7 @@ impl Examples {
         }
 
         // Then each kind of harm gets a search of its own, which has fewer states because it tracks nothing else.
-        let listed = doubtful & (wanted.decisive | PropertySet::harm() | PropertySet::waiting());
+        let listed = doubtful & (wanted.decisive | PropertySet::harm());
         for property in (listed - self.confirmed() - self.exhausted - deciding).iter() {
             let mut alone = Self::new(property.into(), world);
             alone.search_timed(world, property.into(), Effort::for_harm(world), progress);

@@ -20,21 +20,16 @@ use std::cmp::Reverse;
 /// In a longer order, nobody would see the difference.
 const MOVES_MAX: usize = 40;
 
-/// The discovery is one of `world`. An order works if it violates nothing in `wrong`. The options that were `asked` for
+/// The discovery is one of `world`. The options that were `asked` for
 /// may allow longer pauses than those of `world`, and an order that works can need them.
-pub(crate) fn near(
-    world: &mut World,
-    discovery: &Discovery,
-    wrong: PropertySet,
-    asked: Options,
-) -> Option<Near> {
+pub(crate) fn near(world: &mut World, discovery: &Discovery, asked: Options) -> Option<Near> {
     if discovery.path.len() > MOVES_MAX {
         return None;
     }
     let broken = Broken {
         moves: discovery.path.iter().map(|choice| ChosenMove::of(world, *choice)).collect(),
         times: &discovery.example.as_ref()?.times,
-        wrong,
+        wrong: PropertySet::wrong_in_run(&world.rules.scenario.timeline),
     };
     if let Some(near) = broken.closest(world, move_alone) {
         return Some(near);

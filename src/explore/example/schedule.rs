@@ -132,9 +132,7 @@ fn busy_time(path: Path, id: TransitionId, actor: usize) -> Option<Ms> {
     let begins_job = transition.has(|kind| matches!(kind, EventKind::JobStarted { .. }));
 
     match path.step(id) {
-        Some(step) if begins_wait || begins_job => {
-            step.wait().or(step.job().map(|job| job.length.value))
-        }
+        Some(step) if begins_wait || begins_job => step.length(),
         _ => is_due(path.world, &transition.after, actor).then_some(Ms::ZERO),
     }
 }

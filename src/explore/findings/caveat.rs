@@ -1,6 +1,10 @@
 //! What has to be said along with an answer.
 
-use crate::ids::{ClientId, LockId};
+use super::problem::Problem;
+use crate::{
+    ids::{ClientId, LockId},
+    timeline::ast::Harm,
+};
 
 /// Something that doesn't change the answer, but that its reader has to know. The answer's sentence has each of these.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -8,6 +12,10 @@ use crate::ids::{ClientId, LockId};
 pub enum Caveat {
     /// Crashes were tried, and one would leave this lock held for ever.
     StuckAfterCrash(LockId),
+    /// The text's `allow` lines accept this harm, so it doesn't make the text broken.
+    Allowed(Vec<Harm>),
+    /// The text's goals hold in every order, and only this harm makes it broken.
+    GoalsHold(Vec<Problem>),
     /// In the first example, a client is denied a lock, and goes on as if it had got it.
     IgnoredDenial {
         /// The client that goes on.

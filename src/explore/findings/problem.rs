@@ -1,6 +1,6 @@
 //! What can go wrong, and the orders that show it.
 
-use crate::timeline::ast::Property;
+use crate::timeline::ast::{Harm, Property};
 
 /// The order that works and differs least from an example.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -43,6 +43,22 @@ impl Problem {
             Self::Deadlock => "deadlock",
             Self::Starved => "starved",
             Self::ForeignRelease => "foreign-release",
+        }
+    }
+}
+
+impl From<Harm> for Problem {
+    fn from(harm: Harm) -> Self {
+        match harm {
+            Harm::AcknowledgedWriteLost => Self::Property(Property::AcknowledgedWriteLost),
+            Harm::EffectDoubled => Self::Property(Property::EffectDoubled),
+            Harm::Oversold => Self::Property(Property::Oversold),
+            Harm::PartialEffect => Self::Property(Property::PartialEffect),
+            Harm::JobRanTwice => Self::Property(Property::JobRanTwice),
+            Harm::StaleReadServed => Self::Property(Property::StaleReadServed),
+            Harm::RightfulHolderRefused => Self::Property(Property::RightfulHolderRefused),
+            Harm::Deadlock => Self::Deadlock,
+            Harm::Starved => Self::Starved,
         }
     }
 }

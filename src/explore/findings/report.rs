@@ -2,34 +2,40 @@
 
 use super::{
     caveat::{Bound, Caveat},
-    problem::{Finding, Near},
+    problem::{Finding, Near, Problem},
     risk::Risks,
 };
 use crate::{
     explore::scenario::{FaultKind, Options},
     ids::{Cast, ClientId},
-    timeline::{Parsed, ast::Misspelling},
+    timeline::{
+        Parsed,
+        ast::{Harm, Misspelling},
+    },
+    word::words,
 };
 
-/// The answer to "Can it still go wrong?"
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ExploreAnswer"))]
-pub enum Answer {
+words! {
+    /// The answer to "Can it still go wrong?"
+    #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+    #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+    #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ExploreAnswer"))]
+    pub enum Answer;
+
     /// Yes: there's an example.
-    Broken,
+    Broken = "broken",
     /// No, in no order, as long as the assumptions hold.
-    Safe,
+    Safe = "safe",
     /// Nothing was found before the limit was reached. This proves nothing.
-    Stopped,
+    Stopped = "stopped",
     /// Nothing went wrong, but the text proves nothing: [`Report::reason`] says why.
-    NothingToBreak,
+    NothingToBreak = "nothing-to-break",
 }
 
 /// Why a text in which nothing goes wrong isn't called safe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
 #[non_exhaustive]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "ExploreReason"))]
@@ -48,6 +54,9 @@ pub enum Reason {
     UnwrittenGoal,
     /// A name looks like a misspelling of another, and counts as a second client, row or task.
     MisspeltName,
+    /// A value is written after a read that nothing uses, and it would go wrong if that value depended on the read: see
+    /// [`Report::unused_read`].
+    UnusedRead,
 }
 
 /// A slip in a text, which could be why nothing goes wrong.
@@ -90,6 +99,18 @@ pub struct OpenLine {
     pub program: String,
 }
 
+/// A read that nothing uses, in a text that is safe only as long as its writes really don't depend on it.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct UnusedRead {
+    /// The line of the read, from 0.
+    pub line: u32,
+    /// The text with `from read` in each write that follows such a read.
+    pub text: String,
+    /// What can go wrong in that text.
+    pub problem: Problem,
+}
+
 /// What came of trying every order of a program or a timeline.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -98,12 +119,13 @@ pub struct Report {
     pub answer: Answer,
     /// Why the answer is [`Answer::NothingToBreak`].
     pub reason: Option<Reason>,
-    /// What makes it broken: a violated goal or, without goals, harm. Workers that wait in vain are harm. The first
-    /// example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
+    /// What makes it broken: a missed goal or else each kind of harm that the text doesn't allow. The first example needs
+    /// the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
     pub broken: Vec<Finding>,
     /// The worst of `broken`, however much bad luck it needs.
     pub worst: Option<Finding>,
-    /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
+    /// The harm that isn't in `broken`: what the text allows, what comes on top of a missed goal, and a timeline's clients
+    /// that wait in vain.
     pub harm: Vec<Finding>,
     /// Causes, such as tokens that go backward. They explain harm, but do none by themselves.
     pub possible: Vec<Finding>,
@@ -111,6 +133,8 @@ pub struct Report {
     pub near: Option<Near>,
     /// What the timeline leaves open.
     pub open: Option<OpenLine>,
+    /// The read that [`Reason::UnusedRead`] is about.
+    pub unused_read: Option<UnusedRead>,
     /// What the reader of this answer has to know, too.
     pub caveats: Vec<Caveat>,
     /// The bounds that apply to this text.
@@ -134,6 +158,8 @@ pub struct Report {
     pub is_program: bool,
     /// The text has `expect` lines. They're about its own order.
     pub has_expects: bool,
+    /// The text gives a clock an offset or a rate, or sets one.
+    pub has_own_clocks: bool,
     /// The names behind the ids here, and in a remedy for the same text.
     pub cast: Cast,
     /// For [the proof of a claim](crate::explore::Explorer::for_claim): what there was to break.
@@ -144,6 +170,26 @@ pub struct Report {
 }
 
 impl Report {
+    /// The order that shows why the text isn't safe, if one does.
+    #[must_use]
+    pub fn first_example(&self) -> Option<&Finding> {
+        let waiting = match self.reason {
+            Some(Reason::Deadlock) => Problem::Deadlock,
+            Some(Reason::Starved) => Problem::Starved,
+            _ => return self.broken.first(),
+        };
+        self.harm.iter().find(|finding| finding.problem == waiting)
+    }
+
+    /// The harm of [`Caveat::Allowed`].
+    pub(crate) fn allowed(&self) -> &[Harm] {
+        let allowed = self.caveats.iter().find_map(|caveat| match caveat {
+            Caveat::Allowed(harms) => Some(&harms[..]),
+            _ => None,
+        });
+        allowed.unwrap_or_default()
+    }
+
     /// The lines of [`Caveat::Unreached`].
     #[doc(hidden)]
     #[must_use]

@@ -48,6 +48,13 @@ pub(crate) fn risks(world: &World, run: &Run) -> Risks {
     }
 }
 
+/// Whether a text's goals could tell a good order from a bad one. A goal that every choice of its writes meets can't.
+pub(crate) fn goals_test_something(scenario: &Scenario, run: &Run) -> bool {
+    let work = Work::of(scenario, run, false);
+    let repeats_request = work.risks_property(Property::EffectDoubled);
+    scenario.timeline.goals.iter().any(|goal| repeats_request || work.may_miss(goal))
+}
+
 /// A write, its retry or its copy.
 #[derive(Clone, Copy)]
 struct Sent<'s> {
@@ -121,7 +128,7 @@ impl<'s> Work<'s> {
             Problem::Goal(place) => {
                 let goal = &self.scenario.timeline.goals[place];
                 self.races().any(|[one, _]| self.reaches(one.write, goal.store, goal.row))
-                    && self.values(goal).into_iter().any(|value| !self.meets(goal, value))
+                    && self.may_miss(goal)
             }
             Problem::Deadlock => self.rivals_for_locks().any(|(clients, lock)| {
                 self.rivals_for_locks().any(|(others, other)| others == clients && other != lock)
@@ -318,6 +325,10 @@ impl<'s> Work<'s> {
 
     fn meets(&self, goal: &Goal, value: Option<Value>) -> bool {
         goal.comparison.holds(value, &self.scenario.timeline.cast)
+    }
+
+    fn may_miss(&self, goal: &Goal) -> bool {
+        self.values(goal).into_iter().any(|value| !self.meets(goal, value))
     }
 
     fn may_meet(&self, goal: &Goal) -> bool {

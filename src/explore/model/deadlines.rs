@@ -5,7 +5,7 @@ use super::{
     parts::{Actor, Rules, Service},
 };
 use crate::{
-    explore::scenario::Step,
+    explore::scenario::{Scenario, Step},
     ids::{ClientId, LockId},
     lease::Deadline,
     sim::{Event, EventKind, Task},
@@ -43,34 +43,40 @@ impl Making<'_, '_> {
         is_silent.then(|| self.run(Task::LapsePlace { client, lock, since: Ms::ZERO }))
     }
 
-    pub(super) fn pass(&mut self, lock: LockId, deadline: Deadline) -> Option<()> {
+    /// Lets a deadline pass. Returns whether a lease's holder sees by its own clock that the lease is over.
+    pub(super) fn pass(&mut self, lock: LockId, deadline: Deadline) -> Option<bool> {
         let (rules, service) = (self.rules, self.parts.service.as_mut()?);
+        let mut is_noticed = false;
         if let Deadline::Lease { grant, .. } = deadline {
             let leases = &service.part.leases;
             let (_, length) = leases.deadlines(lock).into_iter().find(|it| it.0 == deadline)?;
             let holder =
                 leases.check_grant(Ms::ZERO, lock, Some(grant)).ok().map(|it| it.holder.index());
-            let is_busy =
-                |it: &Actor| Some(it.index) == holder && is_busy(rules, it, service, lock);
-            if rules.options.lasts() && self.parts.actors.iter().any(is_busy) {
-                return None;
+            let holder = self.parts.actors.iter().find(|actor| Some(actor.index) == holder);
+
+            if rules.options.lasts() {
+                let lease = RunningLease { scenario: rules.scenario, lock, length };
+                if holder.is_some_and(|holder| lease.is_kept_by(holder, service)) {
+                    return None;
+                }
+                is_noticed = !holder.is_some_and(|holder| lease.is_overestimated_by(holder));
             }
             service.outlive(lock, grant, length, rules);
             let ended = service.leased_at.remove(&lock).map(|since| since.plus(length));
             service.time = service.time.max(ended.unwrap_or_default());
         }
         service.part.leases.pass(lock, deadline);
-        Some(())
+        Some(is_noticed)
     }
 
-    pub(super) fn expire(&mut self, lock: LockId, deadline: Deadline) {
+    pub(super) fn expire(&mut self, lock: LockId, deadline: Deadline, is_noticed: bool) {
         self.run(if deadline == Deadline::Delay {
             Task::NextInLine(lock)
         } else {
             Task::ExpireLease(lock)
         });
         // A holder that isn't paused notices by itself, before anybody else hears of a grant.
-        if let (Deadline::Lease { .. }, true) = (deadline, self.rules.options.lasts())
+        if is_noticed
             && let Some(EventKind::LeaseExpired { client, .. }) =
                 self.parts.events.first().map(|it| it.kind)
         {
@@ -113,11 +119,52 @@ fn is_away(actor: &Actor, lock: LockId) -> bool {
     !actor.client.machine.runs() || actor.client.is_cut_off(Peer::Lock(lock))
 }
 
-/// Whether a holder has something to do that, with short pauses, it does before its lease ends.
-fn is_busy(Rules { scenario, .. }: Rules, actor: &Actor, service: &Service, lock: LockId) -> bool {
-    let sends =
-        actor.pending.iter().any(|it| matches!(it, Task::Arrive { .. } | Task::Apply { .. }));
-    let is_blocked = actor.wants(scenario).is_some_and(|it| service.part.leases.is_taken(it));
-    !actor.overruns(scenario, lock)
-        && (sends || !(actor.is_over(scenario) || is_away(actor, lock) || is_blocked))
+/// A lease under the assumption of short pauses.
+struct RunningLease<'s> {
+    scenario: &'s Scenario,
+    lock: LockId,
+    /// In true time, from its grant or its last renewal. The lock's clock may have changed that.
+    length: Ms,
+}
+
+impl RunningLease<'_> {
+    /// Whether the holder has something to do that it does before the lease ends.
+    fn is_kept_by(&self, holder: &Actor, service: &Service) -> bool {
+        let Self { scenario, lock, .. } = *self;
+        if holder.overruns(scenario, lock) || self.is_cut_too_short_for(holder) {
+            return false;
+        }
+        let sends = holder
+            .pending
+            .iter()
+            .any(|task| matches!(task, Task::Arrive { .. } | Task::Apply { .. }));
+        let is_blocked =
+            holder.wants(scenario).is_some_and(|other| service.part.leases.is_taken(other));
+        sends || !(holder.is_over(scenario) || is_away(holder, lock) || is_blocked)
+    }
+
+    /// Whether a jump of the lock's clock has left less of the lease than the holder's jobs and waits may use.
+    fn is_cut_too_short_for(&self, holder: &Actor) -> bool {
+        let Self { scenario, lock, length } = *self;
+        if length >= scenario.lease(lock) || !scenario.has_own_clocks() {
+            return false;
+        }
+        let mut used = holder.worked.get(&lock).copied().unwrap_or_default();
+
+        // `worked` is what a watchdog leaves at the end of its job. Before the first renewal, much more can be used: the
+        // interval, and whatever the holder did earlier.
+        for job in holder.jobs(scenario) {
+            let Some(interval) = job.renewing else { continue };
+            let steps = scenario.steps_of(&scenario.scripts[holder.index].code);
+            let all = steps.filter_map(Step::length).fold(Ms::ZERO, Ms::plus);
+            used = used.max(all.minus(job.length.value).plus(interval.value.min(job.length.value)));
+        }
+        used >= length
+    }
+
+    /// Whether the holder counts on the lease for longer than it lasts, because its clock is slower than the lock's.
+    fn is_overestimated_by(&self, holder: &Actor) -> bool {
+        let belief = holder.client.machine.belief(self.lock);
+        belief.is_some_and(|belief| belief.until > self.length) && self.scenario.has_own_clocks()
+    }
 }

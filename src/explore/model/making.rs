@@ -42,8 +42,9 @@ impl Making<'_, '_> {
     /// With `may_fail`, the explorer can still add a fault.
     pub(super) fn make(mut self, next: Move, variant: usize, may_fail: bool) -> Option<Touched> {
         let Rules { scenario, reductions, .. } = self.rules;
+        let mut is_noticed = false;
         if let Kind::Pass(lock, deadline) = next.kind {
-            self.pass(lock, deadline)?;
+            is_noticed = self.pass(lock, deadline)?;
         }
         let lengths = self.parts.service.as_ref().map(Service::history_lengths);
         let shown = self.pick(next, variant)?;
@@ -62,7 +63,7 @@ impl Making<'_, '_> {
             }
             Kind::Notice(lock) => self.notice_early(client?, lock)?,
             Kind::Lapse(lock) => self.lapse(client?, lock)?,
-            Kind::Pass(lock, deadline) => self.expire(lock, deadline),
+            Kind::Pass(lock, deadline) => self.expire(lock, deadline, is_noticed),
             Kind::Fault(step) if client.is_some() => self.crash(step),
             Kind::Fault(step) => self.run(Task::Line(step)),
         }

@@ -6,9 +6,13 @@ use crate::{
     run::Run,
     sim::{Event, EventKind},
     time::Ms,
-    timeline::{Parsed, ast::Property},
+    timeline::{
+        Parsed,
+        ast::{Harm, Property, Timeline},
+    },
     verdict::{Starved, deadlock, locks_out, starved},
 };
+use std::ops::BitOr;
 
 /// A safety property of the model. Like a verdict's [`Property`], each is named after its violation. The worst come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -65,22 +69,41 @@ impl Member for ModelProperty {
 }
 
 impl PropertySet {
-    /// What somebody would have to repair.
-    pub(crate) fn harm() -> Self {
-        let verdicts = [
-            Property::AcknowledgedWriteLost,
-            Property::EffectDoubled,
-            Property::Oversold,
-            Property::PartialEffect,
-            Property::JobRanTwice,
-            Property::StaleReadServed,
-        ];
-        Self::from_iter(verdicts.map(ModelProperty::Verdict)) | ModelProperty::LockedOut
+    /// The ways in which the model can do one kind of harm.
+    pub(crate) fn of_harm(harm: Harm) -> Self {
+        let verdict = |property| ModelProperty::Verdict(property).into();
+        match harm {
+            Harm::AcknowledgedWriteLost => verdict(Property::AcknowledgedWriteLost),
+            Harm::EffectDoubled => verdict(Property::EffectDoubled),
+            Harm::Oversold => verdict(Property::Oversold),
+            Harm::PartialEffect => verdict(Property::PartialEffect),
+            Harm::JobRanTwice => verdict(Property::JobRanTwice),
+            Harm::StaleReadServed => verdict(Property::StaleReadServed),
+            Harm::RightfulHolderRefused => ModelProperty::LockedOut.into(),
+            Harm::Deadlock => ModelProperty::Deadlock.into(),
+            Harm::Starved => Self::from(ModelProperty::NoToken) | ModelProperty::Stuck,
+        }
     }
 
-    /// Clients wait in vain. That's harm in a program, which says that they wait. A timeline's clients may back off.
+    /// Everything that somebody would have to repair.
+    pub(crate) fn harm() -> Self {
+        Harm::ALL.into_iter().map(Self::of_harm).fold(Self::EMPTY, BitOr::bitor)
+    }
+
+    /// The harm in which clients wait in vain. Only a program says that they wait. A timeline's clients may back off.
     pub(crate) fn waiting() -> Self {
-        Self::from_iter([ModelProperty::NoToken, ModelProperty::Deadlock, ModelProperty::Stuck])
+        Self::of_harm(Harm::Deadlock) | Self::of_harm(Harm::Starved)
+    }
+
+    /// The harm that a text's `allow` lines accept.
+    pub(crate) fn allowed_by(timeline: &Timeline) -> Self {
+        let allowed = timeline.allowed.iter().map(|allowance| Self::of_harm(allowance.harm));
+        allowed.fold(Self::EMPTY, BitOr::bitor)
+    }
+
+    /// What makes a single run of a text go wrong: a missed goal, or harm that the text doesn't allow.
+    pub(crate) fn wrong_in_run(timeline: &Timeline) -> Self {
+        (Self::harm() - Self::waiting() - Self::allowed_by(timeline)) | ModelProperty::GoalMissed
     }
 
     /// All that the judge of this verdict can find.

@@ -3,15 +3,15 @@
 use crate::{
     explore::{
         findings::Subject,
-        model::{ModelProperty, PropertySet},
-        scenario::{Printer, Scenario, print},
+        model::PropertySet,
+        scenario::{Printer, Scenario, Step, print},
     },
     ids::{RowId, StoreId},
     sim::EventKind,
     store::Policy,
     timeline::{
         Edit, Parsed, PieceKind,
-        ast::{Property, Span, Timeline, Write},
+        ast::{Harm, Job, Span, Timeline, Write},
         parse_as_typed, set_policy, spell_name,
         words::spells,
     },
@@ -49,18 +49,20 @@ impl Draft {
 
     /// Whether its own order does no harm. That's much quicker to find out than whether any order does.
     pub(super) fn runs_well(&self) -> bool {
-        let mut wrong = PropertySet::harm() | ModelProperty::GoalMissed;
-        if self.allows_overlap() {
-            wrong -= ModelProperty::Verdict(Property::JobRanTwice);
-        }
-        !PropertySet::violated_by_run(&self.subject.own, &self.subject.run).intersects(wrong)
+        let Subject { own, run, .. } = &self.subject;
+        !PropertySet::violated_by_run(own, run).intersects(PropertySet::wrong_in_run(&own.timeline))
     }
 
-    /// Where goals say what matters, a job without a name only stands for time that passes.
-    pub(super) fn allows_overlap(&self) -> bool {
+    /// The text with `allow job-ran-twice`. `None` if it has that line, has no job, or names one, which asks for the job to
+    /// run only once.
+    pub(super) fn allowing_overlap(&self) -> Option<Self> {
         let Scenario { timeline, steps, .. } = self.scenario();
-        !timeline.goals.is_empty()
-            && steps.iter().all(|step| step.job().is_none_or(|job| job.task.is_none()))
+        let jobs: Vec<&Job> = steps.iter().filter_map(Step::job).collect();
+        let has_name = jobs.iter().any(|job| job.task.is_some());
+        if jobs.is_empty() || has_name || timeline.allows(Harm::JobRanTwice) {
+            return None;
+        }
+        Self::new(&format!("{}\n\nallow {}\n", self.text().trim_end(), Harm::JobRanTwice))
     }
 
     /// Whether its own order still writes each row and finishes each job that the original's does.

@@ -35,7 +35,6 @@ pub(crate) enum Measure {
     Keys,
     SharedKeys,
     Consensus,
-    EndlessLease,
     Claim,
 }
 
@@ -48,8 +47,6 @@ impl Measure {
         let scenario = draft.scenario();
         let limit =
             draft.writes().find_map(|(_, write)| lower_limit(write, &scenario.timeline.goals));
-        let has_unnamed_job =
-            scenario.steps.iter().any(|step| step.job().is_some_and(|job| job.task.is_none()));
         let all = [
             (Self::CheckedRelease, true),
             // A long pause stops the watchdog, too.
@@ -66,8 +63,6 @@ impl Measure {
             (Self::Keys, true),
             (Self::SharedKeys, true),
             (Self::Consensus, true),
-            // No store can keep two jobs from overlapping.
-            (Self::EndlessLease, has_unnamed_job),
             (Self::Claim, true),
         ];
         let tried = all.into_iter().filter_map(|(measure, is_tried)| is_tried.then_some(measure));
@@ -90,9 +85,7 @@ impl Measure {
             Self::Watchdog => watchdogs(draft),
             Self::AtomicSum => atomic_sums(draft),
             Self::LowerLimit(_) => lower_limits(draft),
-            Self::AtomicCheck => {
-                stores.filter_map(|line| replace_length(draft, line, "gap", "")).collect()
-            }
+            Self::AtomicCheck => stores.filter_map(|line| without_gap(draft, line)).collect(),
             Self::DurableWatermark => without(draft, stores, &["watermark", "volatile"]),
             Self::TokenWithGrant => {
                 tokens_with_grants(draft, without(draft, locks, &["minted", "later"]))
@@ -112,9 +105,6 @@ impl Measure {
                     .filter(|step| step.failover().is_some());
                 edits.extend(without(draft, failovers.map(|step| step.line), &["losing", "*"]));
                 edits
-            }
-            Self::EndlessLease => {
-                scene.locks.iter().filter_map(|lock| endless_lease(draft, lock)).collect()
             }
             Self::Claim => return claim::apply(draft),
         };
@@ -150,11 +140,11 @@ fn without(draft: &Draft, lines: impl Iterator<Item = u32>, keywords: &[&str]) -
     lines.filter_map(|line| draft.replace(line, keywords, "")).collect()
 }
 
-/// Replaces a setting such as `lease 10s`, along with its slider.
-fn replace_length(draft: &Draft, line: u32, setting: &str, text: &str) -> Option<Edit> {
+/// Removes a store's `gap 1s`, along with its slider.
+fn without_gap(draft: &Draft, line: u32) -> Option<Edit> {
     draft
-        .replace(line, &[setting, "*", "drag"], text)
-        .or_else(|| draft.replace(line, &[setting, "*"], text))
+        .replace(line, &["gap", "*", "drag"], "")
+        .or_else(|| draft.replace(line, &["gap", "*"], ""))
 }
 
 /// Each job renews three times in a lease, as Redisson does.
@@ -248,11 +238,4 @@ fn consensus(draft: &Draft, lock: &LockSpec) -> Option<Edit> {
     } else {
         Some(Edit { span: lock.spans.tokens, text })
     }
-}
-
-/// With a queue, a client that finds the lock held does its job later, and doesn't skip it.
-fn endless_lease(draft: &Draft, lock: &LockSpec) -> Option<Edit> {
-    let settings = if lock.queue.is_some() { " lease forever" } else { " lease forever  queue" };
-    replace_length(draft, lock.line, "lease", settings)
-        .or_else(|| draft.append(lock.line, settings))
 }

@@ -11,13 +11,14 @@ pub(crate) use measure::Measure;
 use super::{
     answer::Explorer,
     findings::{Answer, Caveat, Problem, Reason, Report},
+    search::Progress,
 };
 use crate::{
     ids::{ClientId, StoreId},
     timeline::{Parsed, ast::Property, parse},
 };
 use draft::Draft;
-use std::{collections::VecDeque, ops::ControlFlow};
+use std::collections::VecDeque;
 
 /// With more measures, it would be another design.
 const MEASURES_MAX: usize = 4;
@@ -35,6 +36,19 @@ pub struct Remedy {
     /// The changed text. A timeline becomes a program if the change needs a condition.
     pub text: String,
     pub(crate) change: RemedyChange,
+    /// Two jobs can still run at the same time, which the text allows.
+    pub(crate) may_overlap: bool,
+    /// The remedy has added the line that allows it.
+    pub(crate) adds_allow_line: bool,
+}
+
+impl Remedy {
+    /// `report` is that of the changed text.
+    fn new(text: String, change: RemedyChange, report: &Report) -> Self {
+        let overlap = Problem::Property(Property::JobRanTwice);
+        let may_overlap = report.harm.iter().any(|finding| finding.problem == overlap);
+        Self { text, change, may_overlap, adds_allow_line: false }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,7 +61,6 @@ pub(crate) enum RemedyChange {
     Measures {
         measures: Vec<Measure>,
         becomes_program: bool,
-        may_overlap: bool,
     },
 }
 
@@ -55,31 +68,44 @@ impl Explorer {
     /// A small change that makes the text safe: a fence or, if that isn't enough, lower limits, idempotency keys,
     /// version checks and more. `None` if it finds nothing that is safe under this explorer's options.
     #[doc(hidden)]
-    pub fn remedy(
-        self,
-        parsed: &Parsed,
-        progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
-    ) -> Option<Remedy> {
-        let states_left = self.options.states_max.min(SHARED_STATES_MAX);
-        let mut trial = Trial { explorer: self, progress, states_left };
+    pub fn remedy(self, parsed: &Parsed, progress: &mut Progress) -> Option<Remedy> {
+        let mut trial = Trial { explorer: self, progress, states_left: 0, is_stopped: false };
         let original = Draft::new(parsed.text())?;
-        // Without tokens, a fence would only be safe because it rejects everything.
-        let can_be_fenced = original.scenario().has_tokens() && !has_denial_to_mend(&original);
-        if can_be_fenced && let Some(remedy) = trial.smallest_fence(parsed) {
+        if let Some(remedy) = trial.smallest_change(&original) {
             return Some(remedy);
         }
-        trial.fewest_measures(&original)
+
+        // Only a lease that never expires could keep two jobs apart, and after one crash nobody would get that lock again.
+        // So the overlap is allowed, and the rest is mended. If there's no rest, that line alone would be no fix.
+        let tolerant = original.allowing_overlap()?;
+        if trial.report_in_full(&tolerant.parsed)?.answer != Answer::Broken {
+            return None;
+        }
+        let remedy = trial.smallest_change(&tolerant)?;
+        Some(Remedy { adds_allow_line: true, ..remedy })
     }
 }
 
 /// Searches that share one budget.
-struct Trial<'p> {
+struct Trial<'t, 'p> {
     explorer: Explorer,
-    progress: &'p mut dyn FnMut(u32) -> ControlFlow<()>,
+    progress: &'t mut Progress<'p>,
     states_left: u32,
+    /// The caller has stopped one search, and so wants no further ones.
+    is_stopped: bool,
 }
 
-impl Trial<'_> {
+impl Trial<'_, '_> {
+    fn smallest_change(&mut self, original: &Draft) -> Option<Remedy> {
+        // Without tokens, a fence would only be safe because it rejects everything.
+        let can_be_fenced = original.scenario().has_tokens() && !has_denial_to_mend(original);
+        if can_be_fenced && let Some(remedy) = self.smallest_fence(&original.parsed) {
+            return Some(remedy);
+        }
+        self.states_left = self.explorer.options.states_max.min(SHARED_STATES_MAX);
+        self.fewest_measures(original)
+    }
+
     /// Tries raising the watermark, then checking tokens, then both. Each search has the explorer's own limit.
     fn smallest_fence(&mut self, parsed: &Parsed) -> Option<Remedy> {
         let (raised, clients) = fence::raise(parsed);
@@ -91,15 +117,12 @@ impl Trial<'_> {
             (both, RemedyChange::Fence { stores, clients: clients_of_both }),
         ];
 
-        let explorer = self.explorer;
         for (text, change) in candidates {
             if text == parsed.text() {
                 continue;
             }
-            let report = explorer.report(&parse(&text), &mut |states| self.tell(states));
-            if report.is_some_and(|report| report.answer == Answer::Safe && report.harm.is_empty())
-            {
-                return Some(Remedy { text, change });
+            if let Some(report) = self.report_in_full(&parse(&text)).filter(is_sound) {
+                return Some(Remedy::new(text, change, &report));
             }
         }
         None
@@ -118,7 +141,7 @@ impl Trial<'_> {
                 &all[..]
             };
             for (place, measure) in allowed.iter().enumerate().skip(next) {
-                if tried == CANDIDATES_MAX || self.states_left == 0 {
+                if tried == CANDIDATES_MAX || self.states_left == 0 || self.is_stopped {
                     return None;
                 }
                 let Some(draft) = measure.apply(&base) else { continue };
@@ -132,14 +155,8 @@ impl Trial<'_> {
                 {
                     let becomes_program =
                         draft.scenario().is_program && !original.scenario().is_program;
-                    return Some(Remedy {
-                        text,
-                        change: RemedyChange::Measures {
-                            measures,
-                            becomes_program,
-                            may_overlap: !report.harm.is_empty(),
-                        },
-                    });
+                    let change = RemedyChange::Measures { measures, becomes_program };
+                    return Some(Remedy::new(text, change, &report));
                 }
                 if measures.len() < MEASURES_MAX {
                     queue.push_back((draft.text().to_owned(), measures, place + 1));
@@ -160,26 +177,34 @@ impl Trial<'_> {
         if report.reason == Some(Reason::NoLateWrite) {
             let with_goal = draft.with_result_as_goal()?;
             let report = self.report(&with_goal)?;
-            return is_sound(&report, draft).then(|| (with_goal.text().to_owned(), report));
+            return is_sound(&report).then(|| (with_goal.text().to_owned(), report));
         }
-        is_sound(&report, draft).then(|| (draft.text().to_owned(), report))
+        is_sound(&report).then(|| (draft.text().to_owned(), report))
     }
 
+    /// A search that uses up the shared budget.
     fn report(&mut self, draft: &Draft) -> Option<Report> {
         let mut explorer = self.explorer;
         explorer.options.states_max = self.states_left;
-        let report = explorer.report(&draft.parsed, &mut |states| self.tell(states))?;
+        let report = self.report_by(explorer, &draft.parsed)?;
         self.states_left = self.states_left.saturating_sub(report.states);
         Some(report)
     }
 
-    /// A caller that stops one search wants no further ones.
-    fn tell(&mut self, states: u32) -> ControlFlow<()> {
-        let flow = (self.progress)(states);
-        if flow.is_break() {
-            self.states_left = 0;
+    /// A search with the explorer's own limit.
+    fn report_in_full(&mut self, parsed: &Parsed) -> Option<Report> {
+        self.report_by(self.explorer, parsed)
+    }
+
+    fn report_by(&mut self, explorer: Explorer, parsed: &Parsed) -> Option<Report> {
+        if self.is_stopped {
+            return None;
         }
-        flow
+        explorer.report(parsed, &mut |states| {
+            let flow = (self.progress)(states);
+            self.is_stopped |= flow.is_break();
+            flow
+        })
     }
 }
 
@@ -188,11 +213,6 @@ fn has_denial_to_mend(draft: &Draft) -> bool {
     Measure::FOR_DENIALS.iter().any(|measure| measure.apply(draft).is_some())
 }
 
-fn is_sound(report: &Report, draft: &Draft) -> bool {
-    let overlap = Problem::Property(Property::JobRanTwice);
-    let is_harmless =
-        report.harm.iter().all(|finding| finding.problem == overlap && draft.allows_overlap());
-    report.answer == Answer::Safe
-        && is_harmless
-        && !report.caveats.contains(&Caveat::NoWriteAccepted)
+fn is_sound(report: &Report) -> bool {
+    report.answer == Answer::Safe && !report.caveats.contains(&Caveat::NoWriteAccepted)
 }

@@ -5,6 +5,7 @@ use super::{
     step::{Step, given, travel_of},
 };
 use crate::{
+    clock::Clock,
     ids::{ClientId, KeyId, LockId, StoreId},
     program::Op,
     time::Ms,
@@ -216,6 +217,20 @@ impl Scenario {
             .iter()
             .filter_map(Step::acquires)
             .any(|it| self.timeline.locks[it.index()].nodes == 0)
+    }
+
+    /// Whether the text gives a clock an offset or a rate, or sets one.
+    pub(crate) fn has_own_clocks(&self) -> bool {
+        let of_locks = self.timeline.locks.iter().map(|lock| lock.clock);
+        let mut clocks = of_locks.chain(self.timeline.clients.iter().map(|client| client.clock));
+        let sets_clock = |step: &Step| {
+            matches!(
+                step.statement,
+                Statement::ClientFault(_, ClientFault::Clock { .. })
+                    | Statement::LockFault(_, LockFault::Clock { .. }, _)
+            )
+        };
+        clocks.any(|clock| clock != Clock::default()) || self.steps.iter().any(sets_clock)
     }
 
     pub(crate) fn has_clock_tokens(&self) -> bool {

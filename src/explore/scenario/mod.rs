@@ -14,7 +14,7 @@ mod scaled;
 mod step;
 mod unanswered;
 
-pub(super) use build::{Scenario, since_last_renewal};
+pub(super) use build::{Scenario, Script, since_last_renewal};
 pub use fault_kind::FaultKind;
 pub(super) use fault_kind::FaultKinds;
 pub(super) use needs::Need;

@@ -9,8 +9,8 @@ pub struct Options {
     /// No pause outlasts a lease, and no message does: a lease goes on while its holder has something to
     /// do, or waits for an answer.
     pub short_pauses: bool,
-    /// The clocks of the clients and of the lock service agree. Without that, a lease can end while
-    /// its holder counts on it, however short its pauses are.
+    /// Clocks run as the text says, and agree where it says nothing. Without that, the lock service's clock can jump at
+    /// any point, and end a lease however short the pauses are.
     pub clocks_agree: bool,
     /// What a client sends to a store arrives in the order in which it was sent.
     pub in_order: bool,

@@ -2,21 +2,19 @@
 
 use super::options::Options;
 use crate::{
-    clock::Clock,
     ids::{ClientId, StoreId},
     run::Run,
     sim::{Event, EventId, EventKind},
-    timeline::ast::{ClientFault, Line, LockFault, Statement, Timeline},
+    timeline::ast::LockFault,
     verdict::Impact,
 };
 use litemap::LiteMap;
 
 /// These options without what isn't so in this timeline.
-pub(crate) fn relax(options: Options, own: &Run, timeline: &Timeline) -> Options {
+pub(crate) fn relax(options: Options, own: &Run) -> Options {
     Options {
         short_pauses: options.short_pauses && !harms_by_being_slow(own),
         in_order: options.in_order && !overtakes(own),
-        clocks_agree: options.clocks_agree && clocks_agree(timeline),
         ..options
     }
 }
@@ -57,51 +55,28 @@ fn overtakes(run: &Run) -> bool {
 
 /// Whether the run does harm, and a lease in it ends during its holder's pause or before its holder's write arrives.
 pub(crate) fn harms_by_being_slow(run: &Run) -> bool {
+    if run.outcome.impact() != Impact::Harm {
+        return false;
+    }
     let mut expired = Vec::new();
-    run.outcome.impact() == Impact::Harm
-        && run.events.iter().any(|event| match event.kind {
-            EventKind::LeaseExpired { client, .. } => {
-                expired.push(client);
-                false
+    let mut last_clock_jump = None;
+    for event in &run.events {
+        match event.kind {
+            EventKind::LockFault { lock, fault: LockFault::Clock { .. } } => {
+                last_clock_jump = Some((lock, event.at));
             }
+            // A lease that a jump of the lock's clock ends at once would have ended for the quickest holder, too.
+            EventKind::LeaseExpired { lock, .. } if last_clock_jump == Some((lock, event.at)) => {}
+            EventKind::LeaseExpired { client, .. } => expired.push(client),
             EventKind::Granted { client, .. }
             | EventKind::JobEnded { client, .. }
-            | EventKind::Restarted { client } => {
-                expired.retain(|it| *it != client);
-                false
+            | EventKind::Restarted { client } => expired.retain(|other| *other != client),
+            EventKind::Resumed { client } if expired.contains(&client) => return true,
+            other if other.request().is_some_and(|sent| expired.contains(&sent.client)) => {
+                return true;
             }
-            EventKind::Resumed { client } => expired.contains(&client),
-            other => other.request().is_some_and(|it| expired.contains(&it.client)),
-        })
-}
-
-fn clocks_agree(timeline: &Timeline) -> bool {
-    let Timeline { locks, clients, lines, .. } = timeline;
-    let mut clocks = locks.iter().map(|it| it.clock).chain(clients.iter().map(|it| it.clock));
-    let is_set = |line: &Line| match line.statement {
-        Statement::ClientFault(_, ClientFault::Clock { .. }) => true,
-        Statement::LockFault(_, fault, _) => moves_lease_end(fault),
-        _ => false,
-    };
-    clocks.all(|clock| clock == Clock::default()) && !lines.iter().any(is_set)
-}
-
-/// Whether this fault makes a lease end earlier or later than its length says. The explorer then can't assume that
-/// clocks agree.
-fn moves_lease_end(fault: LockFault) -> bool {
-    match fault {
-        LockFault::Clock { .. } => true,
-        // The search follows these by their own rules.
-        LockFault::NodeClock { .. }
-        | LockFault::NodeCrash { .. }
-        | LockFault::Failover { .. }
-        | LockFault::Revoke
-        | LockFault::Snapshot
-        | LockFault::Restore { .. }
-        | LockFault::Skip { .. }
-        | LockFault::Reset
-        | LockFault::Restart
-        | LockFault::Split
-        | LockFault::Heal => false,
+            _ => {}
+        }
     }
+    false
 }

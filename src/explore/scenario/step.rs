@@ -96,9 +96,14 @@ impl Step {
         if let Action::Pause(length) = self.action()? { Some(length.value) } else { None }
     }
 
+    /// The length of a job or of a `wait`.
+    pub(crate) fn length(&self) -> Option<Ms> {
+        self.wait().or(self.job().map(|job| job.length.value))
+    }
+
     /// Whether it's a job or a `wait`, and no request.
     pub(crate) fn takes_time(&self) -> bool {
-        self.job().is_some() || self.wait().is_some()
+        self.length().is_some()
     }
 
     pub(crate) fn ask(&self) -> Option<&Ask> {

@@ -5,7 +5,7 @@ use super::{
     claims::{Claim, Expect, Expected},
     fault::{ClientFault, LockFault, StoreFault},
     goal::Goal,
-    harm::Allowance,
+    harm::{Allowance, Harm},
     scene::{ClientSpec, LockSpec, StoreSpec},
 };
 use crate::{
@@ -125,6 +125,11 @@ impl Timeline {
     pub fn goal_and_allow_lines(&self) -> BTreeSet<u32> {
         let allowed = self.allowed.iter().map(|allowance| allowance.line);
         self.goals.iter().map(|goal| goal.line).chain(allowed).collect()
+    }
+
+    /// Whether an `allow` line accepts this harm.
+    pub(crate) fn allows(&self, harm: Harm) -> bool {
+        self.allowed.iter().any(|allowance| allowance.harm == harm)
     }
 
     /// The goals about a row that no line writes. Nothing could make a run miss them by its order.

@@ -113,19 +113,12 @@ pub fn explore(
     let store = StoreId(0);
     let table =
         policies.then(|| explorer.policy_reports(&source.document.parsed, store, &mut progress));
-    let (mut fixed, mut from_read) = (None, None);
-    match tried.answer {
-        explore::Answer::Broken if fix => {
-            fixed = explorer.remedy(&source.document.parsed, &mut progress);
-        }
-        explore::Answer::Safe | explore::Answer::NothingToBreak if fix => {
-            from_read = explorer.with_from_read(&source.document.parsed, &mut progress);
-        }
-        _ => {}
-    }
+    let wants_fix = fix && tried.answer == explore::Answer::Broken;
+    let fixed =
+        if wants_fix { explorer.remedy(&source.document.parsed, &mut progress) } else { None };
     if let Some(error) = thrown {
         return Err(thrown_by_caller(&error));
     }
     let table = table.flatten().unwrap_or_default();
-    naming.shape(&ExploredView::of(&tried, (fixed.as_ref(), from_read.as_deref()), (store, &table)))
+    naming.shape(&ExploredView::of(&tried, fixed.as_ref(), (store, &table)))
 }

@@ -32,6 +32,19 @@ test("safe means that all orders were tried", () => {
   assert.equal(JSON.parse(toJSON(it)).orders, it.orders);
 });
 
+test("a design gets the verdict that the command gives it", () => {
+  const explored = (name) => explore(read(`tests/cases/verdicts/${name}.tl`));
+  assert.equal(explored("goal-hides-harm.broken").answer, "broken");
+
+  const allowing = explored("heartbeat.holds");
+  assert.equal(allowing.answer, "safe");
+  assert.match(allowing.sentence.en, /`allow job-ran-twice`/);
+
+  const { answer, reason, fromRead } = explored("unused-read.refused");
+  assert.deepEqual([answer, reason], ["nothing-to-break", "unused-read"]);
+  assert.equal(explore(fromRead.text).answer, "broken");
+});
+
 test("a search that stops early proves nothing", () => {
   assert.equal(explore(fixed, { statesMax: 20 }).answer, "stopped");
   const counts = [];

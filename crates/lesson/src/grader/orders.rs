@@ -51,7 +51,8 @@ pub fn unproved(timeline: &str, claims: &[FinalClaim], explorer: Explorer) -> Op
     let mut properties = properties_to_explore(claims);
     let first = properties.clone().next()?;
     let parsed = parse(&without_goals(timeline));
-    let Some(report) = explorer.report(&parsed, &mut |_| ControlFlow::Continue(())) else {
+    let Some(report) = explorer.for_exercise().report(&parsed, &mut |_| ControlFlow::Continue(()))
+    else {
         return Some(Unproved::Stopped(first, None));
     };
     let happens = |property: &Property| {

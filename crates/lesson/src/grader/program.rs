@@ -66,7 +66,9 @@ pub fn grade(
     if let Some(rules) = &terms.level {
         return Ok(rules.grade(parsed.text(), lang));
     }
-    let Some(report) = terms.explorer.report(parsed, &mut |_| ControlFlow::Continue(())) else {
+    let Some(report) =
+        terms.explorer.for_exercise().report(parsed, &mut |_| ControlFlow::Continue(()))
+    else {
         return Err(say!(lang, zh: "这个程序读不懂。", en: "This program can't be read."));
     };
     // Two workers that write `-1 from read` sell one item twice, and the row still isn't negative.

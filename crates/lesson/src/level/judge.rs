@@ -4,9 +4,8 @@ use super::{Pause, Verdict, Version, terms::Mistake};
 use crate::{text::Words, timeline::expect::checked};
 use fencelab::{
     explore::{
-        Answer, Options, STATES_MAX,
+        Answer, Explorer, Options, STATES_MAX,
         game::{Action, Game, POSITIONS_MAX, Stake, Terms, schedule_to_text},
-        report,
     },
     say,
     timeline::parse,
@@ -100,7 +99,9 @@ pub(super) fn deserves_approval(code: &Version, terms: &Terms) -> Result<(), Mis
         return Ok(());
     }
     let options = Options { short_pauses: terms.short_pauses, ..Options::default() };
-    let report = report(&parse(&code.program), options, &mut |_| ControlFlow::Continue(()));
+    let report = Explorer::new(options)
+        .for_exercise()
+        .report(&parse(&code.program), &mut |_| ControlFlow::Continue(()));
     let Some(harm) = report.and_then(|it| Some(it.broken.first()?.problem.as_text())) else {
         return Ok(());
     };

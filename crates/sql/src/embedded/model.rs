@@ -252,7 +252,7 @@ impl<'w> Workers<'w> {
         let mut serials = self.judge.serials.clone();
         serials.retain(|serial| serial.waits == 0 && serial.delay.is_zero());
         for right in serials {
-            let mut state = self.start();
+            let mut state = self.init_state();
             let mut way = Vec::new();
             for (turn, &worker) in right.order.iter().enumerate() {
                 let before = self.runner.result(state[CONTENT])?;
@@ -287,7 +287,7 @@ impl<'w> Workers<'w> {
 
     /// `None` if a worker has ended before its moves have.
     fn ending(&mut self, way: &[Move]) -> Result<Option<Ending>, Halt> {
-        let mut state = self.start();
+        let mut state = self.init_state();
         for next in way {
             let own = WorkerState::of(&state, next.action.worker());
             let starts = matches!(next.action, Action::Acquire(_) | Action::RunAgain(_));

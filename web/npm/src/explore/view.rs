@@ -29,17 +29,18 @@ pub struct ExploredView<'a> {
     states: u32,
     /// Every order was tried. If not, more may go wrong than was found.
     complete: bool,
-    /// What makes it broken: a violated goal or, without goals, each kind of harm. Workers that wait in vain are harm. The first
-    /// example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
+    /// What makes it broken: a missed goal or else each kind of harm that the text doesn't allow. The first example needs
+    /// the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first.
     broken: Vec<ExampleView>,
-    /// What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain.
+    /// The harm that isn't in `broken`: what the text allows, what comes on top of a missed goal, and a timeline's clients
+    /// that wait in vain.
     harm: Vec<ExampleView>,
     /// For a broken timeline, the order that works and differs least: one step happens earlier or later.
     near: Option<NearView<'a>>,
     /// If asked for, a change of the text after which it's safe in every order, such as a token check, `min 0` or an
     /// idempotency key. A timeline becomes a program if the change needs a condition. `undefined` if none was found.
     fix: Option<ChangeView<'a>>,
-    /// If asked for, and if nothing can go wrong as long as no write depends on what was read: the text in which they do.
+    /// If the reason is `"unused-read"`: the text in which the writes depend on what was read, and something can go wrong.
     from_read: Option<ChangeView<'a>>,
     /// If the timeline leaves something open: the same as a program, with a comment where something is missing.
     program: Option<ChangeView<'a>>,
@@ -112,7 +113,7 @@ struct PolicyView<'a> {
 impl<'a> ExploredView<'a> {
     pub(super) fn of(
         report: &'a Report,
-        (fix, from_read): (Option<&'a Remedy>, Option<&'a str>),
+        fix: Option<&'a Remedy>,
         (store, table): (StoreId, &'a [PolicyReport]),
     ) -> Self {
         let near = |near| NearView { near, sentence: Words::of(|lang| wording::near(near, lang)) };
@@ -142,8 +143,10 @@ impl<'a> ExploredView<'a> {
                 text: &it.text,
                 sentence: Words::of(|lang| wording::remedy(it, &report.cast, lang)),
             }),
-            from_read: from_read
-                .map(|text| ChangeView { text, sentence: Words::of(wording::from_read) }),
+            from_read: report.unused_read.as_ref().map(|unused| ChangeView {
+                text: &unused.text,
+                sentence: Words::of(wording::from_read),
+            }),
             program: report.open.as_ref().map(|it| ChangeView {
                 text: &it.program,
                 sentence: Words::of(words::to_complete),

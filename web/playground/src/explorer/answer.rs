@@ -6,7 +6,7 @@ use super::{
     words::{self, words},
 };
 use crate::ui::{list::each, spans::with_code};
-use fencelab::{program::is_program, wording::Lang};
+use fencelab::{explore::Answer, program::is_program, wording::Lang};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -58,10 +58,10 @@ fn offers(AnswerView { props, explored, taken_fix, .. }: &AnswerView) -> Html {
         offers.push(offer(advice, button(label, onclick), lang));
     } else if let Some(taken) = &***taken_fix
         && taken.text == *props.text
-        && explored.answer != "broken"
+        && explored.answer != Answer::Broken
     {
         offers.push(offer(taken, words(lang).changed.into(), lang));
-    } else if props.points_to_cases && explored.answer == "broken" {
+    } else if props.points_to_cases && explored.answer == Answer::Broken {
         offers.push(html! { <p>{ words(lang).no_fix }</p> });
     }
     if let Some(program) = &explored.program {
@@ -93,7 +93,7 @@ fn other_orders(AnswerView { props, explored, .. }: &AnswerView) -> Html {
         let causes = explored.possible.iter().map(|finding| choice(props, finding, None));
         html! { <p class="fl-tried-list">{ words(lang).causes }{ " " }{ each(causes) }</p> }
     });
-    // "Safe" is about the goals only, so other harm stays in sight.
+    // Harm that a safe text allows stays in sight.
     let (in_sight, folded) = match (count, has_first) {
         (0, _) => (None, None),
         (_, false) => (
@@ -148,15 +148,15 @@ fn row(props: &ExplorerProps, row: &PolicyRow) -> Html {
     let (name, is_current) = (row.name.in_lang(lang), row.text == *props.text);
     let said = if !row.fits {
         words(lang).unfit.into()
-    } else if row.answer == "broken" {
+    } else if row.answer == Answer::Broken {
         each(row.broken.iter().map(|finding| choice(props, finding, Some(name))))
     } else {
-        words::row_answer(&row.answer, lang).into()
+        words::row_answer(row.answer, lang).into()
     };
     html! {
         <tr key={row.policy.clone()} data-policy={row.policy.clone()} aria-current={is_current.then_some("true")}>
             <th scope="row">{ if is_current { words::current(name, lang) } else { name.to_owned() } }</th>
-            <td data-answer={row.fits.then(|| row.answer.clone())}>{ said }</td>
+            <td data-answer={row.fits.then(|| row.answer.as_text())}>{ said }</td>
         </tr>
     }
 }

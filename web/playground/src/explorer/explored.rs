@@ -1,6 +1,9 @@
 //! What the explorer's worker answers: the fields of `Explored` in web/npm/types/explore.d.ts that the page shows.
 
-use fencelab::wording::Lang;
+use fencelab::{
+    explore::{Answer, Problem, Reason},
+    wording::Lang,
+};
 use serde::Deserialize;
 
 /// A text in both languages.
@@ -22,8 +25,8 @@ impl Sentence {
 #[derive(PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Explored {
-    pub answer: String,
-    reason: Option<String>,
+    pub answer: Answer,
+    reason: Option<Reason>,
     pub sentence: Sentence,
     pub short_sentence: Sentence,
     pub broken: Vec<Finding>,
@@ -70,21 +73,25 @@ pub struct PolicyRow {
     pub name: Sentence,
     pub text: String,
     pub fits: bool,
-    pub answer: String,
+    pub answer: Answer,
     pub broken: Vec<Finding>,
 }
 
 impl Explored {
     /// The order that answers the question. Where clients only wait, that's the answer.
     pub fn first_example(&self) -> Option<&Finding> {
-        let is_reason = |finding: &&Finding| self.reason.as_ref() == Some(&finding.problem);
-        self.broken.first().or_else(|| self.harm.iter().find(is_reason))
+        let waiting = match self.reason {
+            Some(Reason::Deadlock) => Problem::Deadlock,
+            Some(Reason::Starved) => Problem::Starved,
+            _ => return self.broken.first(),
+        };
+        self.harm.iter().find(|finding| finding.problem == waiting.as_text())
     }
 
     /// How its sentence looks (web/styles/explore.css).
-    pub fn look(&self) -> &str {
-        match self.reason.as_deref() {
-            None | Some("no-late-write") => &self.answer,
+    pub fn look(&self) -> &'static str {
+        match self.reason {
+            None | Some(Reason::NoLateWrite) => self.answer.as_text(),
             Some(_) => "unproved",
         }
     }

@@ -18,7 +18,7 @@ pub use example::Example;
 use crate::ui::{list::each, spans::with_code, translatable::translatable};
 use assumptions::use_switches;
 use explored::Change;
-use fencelab::wording::Lang;
+use fencelab::{explore::Answer, wording::Lang};
 use search::{Progress, Question, Search, use_search};
 use words::words;
 use yew::prelude::*;
@@ -120,9 +120,8 @@ fn use_found(props: &ExplorerProps, search: &Search, short_pauses: bool) {
     };
     use_effect_with(found, move |found| {
         if let Some(explored) = found {
-            // With `from_read`, the proof may be about another story than the reader's.
             let is_proved =
-                explored.as_ref().is_some_and(|it| it.look() == "safe" && it.from_read.is_none());
+                explored.as_ref().is_some_and(|explored| explored.answer == Answer::Safe);
             let first = explored.as_ref().and_then(|explored| explored.first_example());
             let example = match first {
                 Some(first) => Some(answer::shown(first, None, lang)),

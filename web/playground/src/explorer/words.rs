@@ -1,6 +1,10 @@
 //! What the explorer's panel says. The answers themselves come from the core.
 
-use fencelab::{explore::FaultKind, say, wording::Lang};
+use fencelab::{
+    explore::{Answer, FaultKind},
+    say,
+    wording::Lang,
+};
 
 fencelab_lesson::texts! {
     /// The fixed texts.
@@ -71,11 +75,13 @@ pub fn stopped(states: Option<u32>, lang: Lang) -> String {
 }
 
 /// An answer other than `broken`, in the table of checks.
-pub fn row_answer(answer: &str, lang: Lang) -> String {
+pub fn row_answer(answer: Answer, lang: Lang) -> String {
     match answer {
-        "safe" => say!(lang, zh: "都安全", en: "safe"),
-        "stopped" => say!(lang, zh: "没试完", en: "not all tried"),
-        _ => say!(lang, zh: "没发现问题，也未证明安全", en: "nothing found, nothing proved"),
+        Answer::Safe => say!(lang, zh: "都安全", en: "safe"),
+        Answer::Stopped => say!(lang, zh: "没试完", en: "not all tried"),
+        Answer::NothingToBreak | Answer::Broken => {
+            say!(lang, zh: "没发现问题，也未证明安全", en: "nothing found, nothing proved")
+        }
     }
 }
 

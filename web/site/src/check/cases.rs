@@ -34,7 +34,7 @@ fn designs(case: &Case, report: &mut Report) {
         }
         return;
     }
-    if !matches!(&*case.designs, [first, .., last] if first.answer == "broken" && last.answer == "safe")
+    if !matches!(&*case.designs, [first, .., last] if first.answer == Answer::Broken && last.answer == Answer::Safe)
     {
         report.problem(
             &place,
@@ -72,16 +72,17 @@ fn ends_of_ranges(case: &Case) -> impl Iterator<Item = Numbers> {
 }
 
 fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
-    let mut expect = |numbers: &Numbers, wanted: Option<&str>| {
+    let mut expect = |numbers: &Numbers, wanted: Option<Answer>| {
         let (place, text) = (format!("{place} {numbers:?}"), case.text(design, numbers));
         explored::expect(&place, &text, design.options(), wanted, report)
     };
-    let example = expect(&Numbers::new(), Some(&design.answer)).unwrap_or_default();
+    let example = expect(&Numbers::new(), Some(design.answer)).unwrap_or_default();
     for other in &design.others {
-        expect(&other.numbers, Some(&other.answer));
+        expect(&other.numbers, Some(other.answer));
     }
     // A fix mustn't depend on lucky numbers, unless it names those with which it fails.
-    let always = (design.answer == "safe" && design.others.is_empty()).then_some("safe");
+    let always =
+        (design.answer == Answer::Safe && design.others.is_empty()).then_some(Answer::Safe);
     for numbers in ends_of_ranges(case) {
         expect(&numbers, always);
     }
@@ -90,7 +91,7 @@ fn answers(place: &str, case: &Case, design: &Design, report: &mut Report) {
         &format!("{place} zh"),
         &chinese,
         design.options(),
-        Some(&design.answer),
+        Some(design.answer),
         report,
     );
     if let Some(words) = design.shows.as_ref().filter(|words| !example.contains(*words)) {

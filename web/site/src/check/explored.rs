@@ -49,19 +49,16 @@ pub fn expect(
     place: &str,
     text: &str,
     options: Options,
-    wanted: Option<&str>,
+    wanted: Option<Answer>,
     report: &mut Report,
 ) -> Option<String> {
     let document = read(place, text, report)?;
     let explored = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
     report.counts.add("explored texts", 1);
-    let found = match explored.as_ref().map(|it| it.answer) {
-        Some(Answer::Broken) => "broken",
-        Some(Answer::Safe) => "safe",
-        Some(Answer::Stopped | Answer::NothingToBreak) | None => "unproved",
-    };
-    if found == "unproved" || wanted.is_some_and(|wanted| wanted != found) {
-        let wanted = wanted.unwrap_or("broken/safe");
+    let found = explored.as_ref().map_or(Answer::Stopped, |explored| explored.answer);
+    let is_decided = matches!(found, Answer::Broken | Answer::Safe);
+    if !is_decided || wanted.is_some_and(|wanted| wanted != found) {
+        let wanted = wanted.map_or("broken/safe", Answer::as_text);
         report.unproved(
             place,
             bilingual!(zh: "结论是{found}，不是{wanted}", en: "the answer is {found}, not {wanted}"),

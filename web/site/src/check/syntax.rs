@@ -20,6 +20,6 @@ pub fn check(book: &Book, report: &mut Report) {
         if !is_program(&example.text) {
             executed(&place, &example.text, report);
         }
-        explored::expect(&place, &example.text, Options::default(), Some(&example.answer), report);
+        explored::expect(&place, &example.text, Options::default(), Some(example.answer), report);
     }
 }

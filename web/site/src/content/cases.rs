@@ -4,7 +4,10 @@
 mod v1;
 
 use crate::{content::files::Root, problem::Problem};
-use fencelab::{explore::Options, wording::Lang};
+use fencelab::{
+    explore::{Answer, Options},
+    wording::Lang,
+};
 use fencelab_lesson::Words;
 use fencelab_playground::cases::{
     renamed,
@@ -49,7 +52,7 @@ pub struct Design {
     /// Where one fault may happen.
     fault: Option<Fault>,
     /// The explorer's answer with the default numbers.
-    pub answer: String,
+    pub answer: Answer,
     /// Words that its counterexample has to contain, so that it shows this incident and no other.
     pub shows: Option<String>,
     /// Numbers with which the answer is another.
@@ -90,7 +93,7 @@ pub enum Unit {
 #[serde(deny_unknown_fields)]
 pub struct Other {
     pub numbers: Numbers,
-    pub answer: String,
+    pub answer: Answer,
 }
 
 /// Numbers by name.

@@ -1,6 +1,7 @@
 //! The syntax reference: what can stand in a timeline or a program, by topic.
 
 use crate::{content::files::Root, problem::Problem};
+use fencelab::explore::Answer;
 use fencelab_lesson::Words;
 use serde::Deserialize;
 use std::path::Path;
@@ -33,7 +34,7 @@ pub struct Example {
     pub text: String,
     pub note: Words,
     /// The explorer's answer.
-    pub answer: String,
+    pub answer: Answer,
 }
 
 impl Topic {

@@ -1,6 +1,7 @@
 //! Reads version 1 of `lab/cases.toml`, in which a case is one timeline.
 
 use super::{Case, Design, Number, Numbers, Unit};
+use fencelab::explore::Answer;
 use fencelab_lesson::Words;
 use serde::Deserialize;
 
@@ -65,7 +66,8 @@ impl TimelineCase {
             sql: None,
             short_pauses: false,
             fault: None,
-            answer: String::new(),
+            // Version 1 claims no answer, and nothing compares this one.
+            answer: Answer::Stopped,
             shows: None,
             others: Vec::new(),
         }
