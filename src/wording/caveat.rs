@@ -27,6 +27,9 @@ pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
                 zh: "目标都成立，但有损害就不算安全。如果这种损害可以接受，就加上{lines}。",
                 en: "The goals hold, but a design that does harm isn't safe. If you accept that harm, add {lines}.")
         }
+        Caveat::OnlyOverlap => say!(lang,
+            zh: "任务只能执行一次的话，就给它起个名字（如`work 5s task daily`），再看改法。同时执行也无妨的话，就加上`allow job-ran-twice`。",
+            en: "If the job has to run only once, name it, as in `work 5s task daily`, to get a fix. If an overlap does no harm, add `allow job-ran-twice`."),
         Caveat::IgnoredDenial { client, line } => {
             let client = cast.client(*client);
             let line = line + 1;

@@ -43,8 +43,10 @@ pub fn answer(report: &Report, lang: Lang) -> String {
 #[doc(hidden)]
 #[must_use]
 pub fn long_answer(report: &Report, lang: Lang) -> String {
-    let sentences: Vec<_> =
-        [answer(report, lang)].into_iter().chain(named_task(report, lang)).collect();
+    let advice = report.caveats.iter().filter(|caveat| is_for_author(caveat));
+    let mut sentences = vec![answer(report, lang)];
+    sentences.extend(named_task(report, lang));
+    sentences.extend(advice.map(|advice| caveat(advice, &report.cast, lang)));
     sentences.join(pick!(lang, zh: "", en: " "))
 }
 
@@ -56,14 +58,22 @@ pub fn short_answer(report: &Report, lang: Lang) -> String {
     answer_with(report, has_fault_limit.then_some(report.states), lang)
 }
 
+/// Whether a caveat says what to write, which only a text's author can do.
+fn is_for_author(caveat: &Caveat) -> bool {
+    matches!(caveat, Caveat::GoalsHold(_) | Caveat::OnlyOverlap)
+}
+
 fn faults_max(report: &Report) -> u8 {
     if report.fault_kinds.is_empty() { 0 } else { report.options.faults }
 }
 
 fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
     // A lock that stays held for ever is worse than the verdict sounds, so it's said first.
-    let (before, after): (Vec<&Caveat>, Vec<&Caveat>) =
-        report.caveats.iter().partition(|caveat| matches!(caveat, Caveat::StuckAfterCrash(_)));
+    let (before, after): (Vec<&Caveat>, Vec<&Caveat>) = report
+        .caveats
+        .iter()
+        .filter(|caveat| !is_for_author(caveat))
+        .partition(|caveat| matches!(caveat, Caveat::StuckAfterCrash(_)));
     let worded = |one: &Caveat| caveat(one, &report.cast, lang);
 
     let mut sentences: Vec<String> = before.into_iter().map(worded).collect();
@@ -213,10 +223,7 @@ fn safe(report: &Report, states: Option<u32>, lang: Lang) -> String {
     if report.goals.is_empty() && !report.allowed().is_empty() {
         return say!(lang, zh: "{safe}：除了文本允许的，没有别的损害。", en: "{safe}: it does no harm besides what the text allows.");
     }
-    let is_foreign_release = |caveat: &Caveat| {
-        matches!(caveat, Caveat::ForeignRelease { .. } | Caveat::ForeignReleasePossible)
-    };
-    if report.goals.is_empty() && report.caveats.iter().any(is_foreign_release) {
+    if report.goals.is_empty() && report.has_foreign_release() {
         return say!(lang, zh: "{safe}：不会丢写入，也不会重复执行。", en: "{safe}: nothing is lost or done twice.");
     }
     if report.goals.is_empty() {

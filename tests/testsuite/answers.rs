@@ -129,8 +129,10 @@ fn an_example_has_no_pause_that_it_can_do_without() {
 }
 
 #[test]
-fn goals_decide_and_other_harm_is_told() {
-    let report = tried(&program("store S\nalways S <= 2", "read; write +1 from read"));
+fn an_exercises_goals_decide_and_other_harm_is_told() {
+    let text = program("store S\nalways S <= 2", "read; write +1 from read");
+    let explorer = Explorer::new(Options::default()).for_exercise();
+    let report = explorer.report(&parse(&text), &mut |_| ControlFlow::Continue(())).expect("it's readable");
     assert_eq!(
         (report.answer, report.harm[0].problem),
         (Safe, Problem::Property(Property::AcknowledgedWriteLost))
@@ -425,7 +427,7 @@ fn a_fault_can_lose_the_answer_to_any_request_of_a_program() {
 fn a_fenced_worker_still_has_to_notice_a_read_without_an_answer() {
     let one_fault = Options { faults: 1, only_clients_fail: true, ..Options::default() };
     let adds = |guard: &str| {
-        let scene = "lock L\nstore S = \"5\" accepts token > seen\nalways S >= 5";
+        let scene = "lock L\nstore S = \"5\" accepts token > seen\nalways S >= 5\nallow acknowledged-write-lost";
         program(scene, &format!("acquire; read; {guard}write +1 from read; release"))
     };
     assert_answers(one_fault, &[(adds(""), Broken), (adds("if unanswered: stop; "), Safe)]);
@@ -472,5 +474,5 @@ fn a_job_that_ran_twice_only_by_its_name_is_explained() {
     assert_eq!(with(&unnamed, short_pauses()).answer, Safe);
     let overlap = tried(&unnamed);
     assert_eq!(overlap.answer, Broken);
-    assert_eq!(words::long_answer(&overlap, Lang::En), words::answer(&overlap, Lang::En));
+    assert!(words::long_answer(&overlap, Lang::En).ends_with("add `allow job-ran-twice`."));
 }

@@ -259,7 +259,7 @@ fn a_program_may_take_more_than_a_day() {
         tried(&program(scene, "acquire; read; work 1m; write +1 from read")).broken.remove(0).text;
     assert!(paused.contains("L clock +24h  # = A pause 24h"), "{paused}");
     let overlong =
-        program(&scene.replace("24h", "12h"), "acquire; read; work 13h; write +1 from read");
+        program(&(scene.replace("24h", "12h") + "\nallow job-ran-twice\nallow acknowledged-write-lost"), "acquire; read; work 13h; write +1 from read");
     let scaled = by(short_pauses(), &overlong).broken.remove(0).text;
     assert!(scaled.starts_with("# all times ÷ 10\n") && !scaled.contains("clock"), "{scaled}");
 }
@@ -285,10 +285,10 @@ fn an_order_that_is_stuck_at_the_end_of_a_lease_is_no_end() {
 }
 
 #[test]
-fn harm_is_listed_where_goals_decide() {
+fn all_harm_is_listed_although_the_goals_hold() {
     let report = tried(include_str!("../cases/answers/harm-not-listed.tl"));
-    assert_eq!(report.answer, Answer::Safe);
-    let harm: Vec<_> = report.harm.iter().map(|finding| finding.problem).collect();
+    assert_eq!(report.answer, Answer::Broken);
+    let harm: Vec<_> = report.broken.iter().map(|finding| finding.problem).collect();
     let possible = [Property::AcknowledgedWriteLost, Property::RightfulHolderRefused];
     assert_eq!(harm, possible.map(Problem::Property));
 }
@@ -298,7 +298,7 @@ fn a_line_that_durations_make_unreachable_is_listed() {
     let text = include_str!("../cases/answers/vacuous-without-warning.tl");
     let report = tried(text);
     assert_eq!(report.caveats, [Caveat::NoWriteAccepted, Caveat::Unreached(vec![8])]);
-    let in_time = tried(&text.replace("16s", "6s").replace(">= 0", ">= -2"));
+    let in_time = tried(&text.replace("16s", "6s").replace("write -1", "write +1"));
     assert_eq!(in_time.answer, Answer::Safe);
     assert_eq!(in_time.caveats, []);
 }
@@ -324,7 +324,7 @@ fn a_write_from_read_builds_on_what_its_client_has_read_or_sent() {
         ("write +1\n  write \"5\"", 15),
     ] {
         let text = format!(
-            "store S = \"0\"\nworker A:\n  read\n  {between}\n  write +10 from read\nfinally S = {sum}"
+            "store S = \"0\"\nworker A:\n  read\n  {between}\n  write +10 from read\nfinally S = {sum}\nallow acknowledged-write-lost"
         );
         assert_eq!(tried(&text).answer, Answer::Safe, "{text}");
     }

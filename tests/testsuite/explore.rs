@@ -88,9 +88,9 @@ fn a_fix_is_safe_in_every_order() {
         let says = wording::remedy(&both, &parse(&weaker).timeline.cast, Lang::En);
         assert!(says.contains("S rejects older tokens") && says.contains("B raises"), "{says}");
     }
-    let blind = text.replace(" from read", "").replace("token >= seen", "any");
-    let checked = remedy(&blind);
-    assert_eq!(checked.text, text.replace(" from read", ""), "the check is enough");
+    let blind = text.replace(" from read", "").replace("11s B read\n", "");
+    let checked = remedy(&blind.replace("token >= seen", "any"));
+    assert_eq!(checked.text, blind, "the check is enough");
 }
 
 #[test]

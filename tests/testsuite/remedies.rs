@@ -91,7 +91,8 @@ fn a_job_with_a_watchdog_gets_the_raise_and_may_still_overlap() {
     assert_eq!(offered(allowing, Options::default()), Some((raised.clone(), format!("{fix}."))));
 
     let line = "allow job-ran-twice\n";
-    let (fixed, sentence) = offered(&allowing.replace(line, ""), Options::default()).expect("there's one");
+    let (fixed, sentence) =
+        offered(&allowing.replace(line, ""), Options::default()).expect("there's one");
     assert_eq!(fixed, format!("{}\n{line}", raised.replace(line, "")));
     assert!(sentence.starts_with(fix) && sentence.contains("adds the line"), "{sentence}");
 }

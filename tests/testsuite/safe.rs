@@ -26,7 +26,7 @@ fn with_short_pauses(text: &str) -> Report {
 }
 
 fn sentence(report: &Report) -> String {
-    wording::report::answer(report, Lang::En)
+    wording::report::long_answer(report, Lang::En)
 }
 
 #[test]
@@ -87,6 +87,14 @@ fn harm_breaks_a_design_whose_goals_hold_until_a_line_allows_it() {
 }
 
 #[test]
+fn an_example_of_harm_misses_no_goal_that_holds() {
+    let text = "lock L\nstore N\nworker A, B:\n  acquire\n  work 4s\n  write +1\nfinally N = 2\n";
+    let example = report(text).broken.remove(0);
+    assert_eq!(example.problem, Problem::Property(Property::JobRanTwice));
+    assert_eq!(fencelab::run(&parse(&example.text).timeline).missed_goals, []);
+}
+
+#[test]
 fn a_missed_goal_leads_the_answer_and_no_line_allows_it() {
     let text = HIDDEN_HARM.replace(">= 1", "= 2");
     for text in [text.clone(), text + "allow acknowledged-write-lost\n"] {
@@ -126,7 +134,11 @@ fn a_value_that_is_set_after_an_unused_read_is_tried_both_ways() {
         ("write \"merged\"", "write +1", Answer::Safe),
         ("write \"merged\"", "if empty: write \"merged\"", Answer::Safe),
         ("  release\n", "  read\n  if empty: stop\n", Answer::NothingToBreak),
-        ("  write \"merged\"", "  check\n  if granted: write \"merged\"  # why", Answer::NothingToBreak),
+        (
+            "  write \"merged\"",
+            "  check\n  if granted: write \"merged\"  # why",
+            Answer::NothingToBreak,
+        ),
     ] {
         let text = UNUSED_READ.replace(old, new);
         assert_eq!(report(&text).answer, answer, "{text}");

@@ -188,7 +188,8 @@ fn a_goal_about_a_row_that_nobody_writes_proves_nothing() {
     let timeline = "lock L\nstore Stock  rows apple = 1\nA acquire\nA write -1 min 0 row apple\nalways Stock >= 0";
     let beside_a_real_goal =
         GOAL_ON_ANOTHER_ROW.replace("write -1", "write -1 min 0") + "always Stock row apple >= 0\n";
-    for text in [GOAL_ON_ANOTHER_ROW, timeline, &beside_a_real_goal] {
+    let allowing = format!("{GOAL_ON_ANOTHER_ROW}allow oversold\n");
+    for text in [&allowing, timeline, &beside_a_real_goal] {
         assert_eq!(only_diagnostic(text).code().as_text(), "unwritten-goal");
         let report = explored(text);
         assert_eq!(report.answer, Answer::NothingToBreak, "{text}");

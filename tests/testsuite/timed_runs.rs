@@ -255,7 +255,8 @@ fn a_small_program_gets_an_answer_and_neither_a_goal_nor_short_pauses_distort_it
         let [long, short] = [false, true].map(|short_pauses| {
             let report = explored(&with_goal, short_pauses);
             for harm in explored(&text, short_pauses).broken {
-                assert!(has_problem(&report.harm, harm.problem), "{harm:?}\n{with_goal}");
+                let is_listed = has_problem(&report.broken, harm.problem) || has_problem(&report.harm, harm.problem);
+assert!(is_listed, "{harm:?}\n{with_goal}");
             }
             report.answer
         });

@@ -9,7 +9,9 @@ use fencelab::{
     explore::{Answer, Options},
     wording::Lang,
 };
-use proptest::{collection::vec, prelude::*, sample::select, strategy::ValueTree, test_runner::TestRunner};
+use proptest::{
+    collection::vec, prelude::*, sample::select, strategy::ValueTree, test_runner::TestRunner,
+};
 use serde_json::Value;
 use std::{collections::HashSet, fs, path::PathBuf};
 
@@ -51,7 +53,8 @@ fn every_case_gets_the_verdict_in_its_name() {
     for file in files {
         let path = file.to_string_lossy();
         let text = fs::read_to_string(&file).expect("it's a text");
-        let flags = text.lines().find_map(|line| line.strip_prefix("# flags: ")).unwrap_or_default();
+        let flags =
+            text.lines().find_map(|line| line.strip_prefix("# flags: ")).unwrap_or_default();
         let wanted = match path.rsplit('.').take(2).collect::<Vec<_>>()[..] {
             [_, "holds" | "right"] => 0,
             [_, "broken"] => 1,
@@ -60,7 +63,8 @@ fn every_case_gets_the_verdict_in_its_name() {
             _ => panic!("{path} names no verdict"),
         };
 
-        let commands: &[&str] = if path.ends_with(".tl") { &["check", "explore"] } else { &["check"] };
+        let commands: &[&str] =
+            if path.ends_with(".tl") { &["check", "explore"] } else { &["check"] };
         for command in commands {
             let mut arguments = vec![*command, &path];
             arguments.extend(flags.split_whitespace());
@@ -90,7 +94,12 @@ fn the_commands_and_the_library_agree_on_random_programs() {
         assert!(format!("{out}{err}").contains(&sentence), "{out}{err}\n{sentence}");
         answers.insert(report.answer);
     }
-    assert!([Answer::Safe, Answer::Broken, Answer::NothingToBreak].iter().all(|answer| answers.contains(answer)), "{answers:?}");
+    assert!(
+        [Answer::Safe, Answer::Broken, Answer::NothingToBreak]
+            .iter()
+            .all(|answer| answers.contains(answer)),
+        "{answers:?}"
+    );
 }
 
 #[test]

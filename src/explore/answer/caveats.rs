@@ -4,7 +4,7 @@ use crate::{
     explore::{
         findings::{Answer, Caveat, Problem, Reason, Report},
         model::{ModelProperty, PropertySet, World},
-        scenario::{FaultKind, Options},
+        scenario::{FaultKind, Options, Scenario},
         search::Progress,
         timed::narrow_coverage,
     },
@@ -49,6 +49,21 @@ pub(super) fn caveats(
         caveats.push(Caveat::HolderRejected);
     }
     caveats
+}
+
+/// For a broken design, the caveat that points to `allow`, where its author may not have meant to rule that harm out.
+pub(super) fn advice_to_allow(
+    report: &Report,
+    scenario: &Scenario,
+    goals_hold: bool,
+) -> Option<Caveat> {
+    let problems: Vec<Problem> = report.broken.iter().map(|finding| finding.problem).collect();
+    if goals_hold && !problems.is_empty() {
+        return Some(Caveat::GoalsHold(problems));
+    }
+    let only_overlaps =
+        problems == [Problem::Property(Property::JobRanTwice)] && !scenario.has_named_job();
+    (only_overlaps && !report.options.short_pauses).then_some(Caveat::OnlyOverlap)
 }
 
 /// The caveats that only a safe answer has. `world` has been searched, and `violated` is all that came up there.

@@ -1,15 +1,15 @@
 //! Searches one text, and makes a report of what was found.
 
 use super::{
-    caveats::{caveats, caveats_of_safe},
+    caveats::{advice_to_allow, caveats, caveats_of_safe},
     explorer::{Explorer, Scope},
     gentlest::{Gentlest, gentlest},
     untested::{open_line, why_untested},
 };
 use crate::{
     explore::{
-        example::{Discovery, Example, Found, Wanted, find, with_missed_goal},
-        findings::{Answer, Bound, Caveat, Finding, Problem, Reason, Report, Slip, Subject, risks},
+        example::{Discovery, Example, Found, Wanted, find, with_missed_goal, without_unfinished_goals},
+        findings::{Answer, Bound, Finding, Problem, Reason, Report, Slip, Subject, risks},
         model::{ModelProperty, PropertySet, World},
         scenario::harms_by_being_slow,
         search::Progress,
@@ -70,9 +70,9 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
     };
 
     report.caveats = caveats(&report, &world, explorer.options, first.ignored_denial.clone());
-    if explorer.scope == Scope::Design && evidence.is_broken_in_spite_of_goals() {
-        let problems = report.broken.iter().map(|finding| finding.problem);
-        report.caveats.push(Caveat::GoalsHold(problems.collect()));
+    if explorer.scope == Scope::Design {
+        let advice = advice_to_allow(&report, scenario, evidence.goals_hold());
+        report.caveats.extend(advice);
     }
     if answer == Answer::Safe {
         let progress = &mut |states: u32| progress(states.saturating_add(found.searched.states));
@@ -152,10 +152,11 @@ impl<'e> Evidence<'e> {
             && !self.subject.run.cut
     }
 
-    fn is_broken_in_spite_of_goals(&self) -> bool {
+    /// Whether the text has goals, and no order misses one.
+    fn goals_hold(&self) -> bool {
         let may_miss_goal = (self.shown | self.found.undecided).contains(ModelProperty::GoalMissed);
         let has_goals = !self.subject.scenario.timeline.goals.is_empty();
-        self.is_broken() && has_goals && self.found.searched.complete && !may_miss_goal
+        has_goals && self.subject.slip.is_none() && self.found.searched.complete && !may_miss_goal
     }
 
     fn holds(&self) -> bool {
@@ -205,9 +206,11 @@ impl<'e> Evidence<'e> {
     /// The finding of a property that is shown. If no search has an example of it, the text's own run is one.
     fn finding(&self, property: ModelProperty) -> Finding {
         let text = match self.example(property) {
-            Some(example) => example.text.clone(),
-            None => with_missed_goal(&self.subject.own, &self.subject.run),
+            Some(example) if property == ModelProperty::GoalMissed => example.text.clone(),
+            Some(example) => without_unfinished_goals(&example.text),
+            None => self.subject.own.text().to_owned(),
         };
+        let text = with_missed_goal(&text);
         Finding { problem: problem(property, &text), text }
     }
 

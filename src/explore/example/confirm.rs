@@ -13,7 +13,6 @@ use super::{
 use crate::{
     explore::{
         model::{Choice, PropertySet, World},
-        scenario::print,
         timed::{Pace, Transition},
     },
     program::Reply,
@@ -21,9 +20,8 @@ use crate::{
     sim::{Event, EventKind},
     time::Ms,
     timeline::{
-        Parsed,
         ast::{Action, Statement, Timeline},
-        parse, spell_name,
+        parse,
     },
 };
 
@@ -138,7 +136,7 @@ fn first_confirmed(
                 && is_right(PropertySet::violated_by_run(&parsed, &run))
                 && has_same_answers(path, &parsed.timeline, &run);
             if is_confirmed {
-                let text = with_missed_goal(&parsed, &run);
+                let text = parsed.text().to_owned();
                 let times = schedule.times.of_transitions().to_vec();
                 return Some(Example { text, times, pace, skips_time: false });
             }
@@ -200,36 +198,4 @@ fn answers<'e>(
 fn belongs_to_job(event: &Event, timeline: &Timeline) -> bool {
     let mut own = timeline.lines.iter().filter(|line| Some(line.number) == event.line);
     own.any(|line| matches!(line.statement, Statement::Do(_, Action::Work(_))))
-}
-
-/// The text, with an `expect` line for the value that misses a goal. That marks it as a counterexample, which
-/// `fencelab check` accepts although it misses its goal.
-pub(crate) fn with_missed_goal(parsed: &Parsed, run: &Run) -> String {
-    match expectation_of_missed_goal(&parsed.timeline, run) {
-        Some(expectation) => format!("{}\n{expectation}\n", parsed.text().trim_end()),
-        None => parsed.text().to_owned(),
-    }
-}
-
-/// `None` if no goal is missed, or if the value is gone again within its millisecond, where no `expect` could see it.
-fn expectation_of_missed_goal(timeline: &Timeline, run: &Run) -> Option<String> {
-    let missed = run.missed_goals.first()?;
-    let goal = &missed.goal;
-    let has_value = |at| run.moment(at).row(goal.store, goal.row).value == missed.value;
-    let at = if has_value(Ms::MAX) {
-        String::new()
-    } else if has_value(missed.at) {
-        format!(" at {}", missed.at)
-    } else {
-        return None;
-    };
-
-    let cast = &timeline.cast;
-    let store = spell_name(cast.store(goal.store).raw());
-    let row = print::row(goal.row, cast);
-    let value = match missed.value {
-        Some(value) => format!("= {}", print::value(value, cast)),
-        None => "empty".to_owned(),
-    };
-    Some(format!("expect {store}{row} {value}{at}"))
 }

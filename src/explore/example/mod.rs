@@ -9,6 +9,7 @@
 //! 3. `pauses` explains the waiting in that schedule: A has to be paused, or it would have written before the expiry.
 //! 4. `lines` writes the pauses and each transition's line, and `statements` gives each line its delays.
 //! 5. `confirm` has the simulator run that text. The text is an [`Example`] only if the run violates the same property.
+//!    `goals` then makes the text's goals fit the example.
 //!
 //! Three searches choose the paths. `find` takes the shortest that makes an example, `simplest` the one that is easiest
 //! to follow by the measure of `cost`, and `near` one that differs from an example in one step, and works.
@@ -18,6 +19,7 @@ mod constraints;
 mod cost;
 mod discovery;
 mod find;
+mod goals;
 mod lines;
 mod near;
 mod path;
@@ -28,8 +30,9 @@ mod statements;
 mod timer_bounds;
 mod timing;
 
-pub(super) use confirm::{Example, confirmed_example, with_missed_goal};
+pub(super) use confirm::{Example, confirmed_example};
 pub(super) use discovery::Discovery;
 pub(super) use find::{Found, Wanted, find};
+pub(super) use goals::{with_missed_goal, without_unfinished_goals};
 pub(super) use near::near;
 pub(super) use simplest::simplest;

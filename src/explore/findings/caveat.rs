@@ -16,6 +16,8 @@ pub enum Caveat {
     Allowed(Vec<Harm>),
     /// The text's goals hold in every order, and only this harm makes it broken.
     GoalsHold(Vec<Problem>),
+    /// The only harm is that jobs without a name overlap, which no lease prevents if pauses can be long.
+    OnlyOverlap,
     /// In the first example, a client is denied a lock, and goes on as if it had got it.
     IgnoredDenial {
         /// The client that goes on.

@@ -181,6 +181,13 @@ impl Report {
         self.harm.iter().find(|finding| finding.problem == waiting)
     }
 
+    /// Whether the text is safe, but a client can release another's lock.
+    pub(crate) fn has_foreign_release(&self) -> bool {
+        self.caveats.iter().any(|caveat| {
+            matches!(caveat, Caveat::ForeignRelease { .. } | Caveat::ForeignReleasePossible)
+        })
+    }
+
     /// The harm of [`Caveat::Allowed`].
     pub(crate) fn allowed(&self) -> &[Harm] {
         let allowed = self.caveats.iter().find_map(|caveat| match caveat {

@@ -48,11 +48,11 @@ pub(crate) fn risks(world: &World, run: &Run) -> Risks {
     }
 }
 
-/// Whether a text's goals could tell a good order from a bad one. A goal that every choice of its writes meets can't.
+/// Whether a text's goals could tell a good order from a bad one. A goal that is met whichever writes take effect can't.
 pub(crate) fn goals_test_something(scenario: &Scenario, run: &Run) -> bool {
     let work = Work::of(scenario, run, false);
-    let repeats_request = work.risks_property(Property::EffectDoubled);
-    scenario.timeline.goals.iter().any(|goal| repeats_request || work.may_miss(goal))
+    let needs_write = |goal: &Goal| !work.meets(goal, work.start(goal.store, goal.row));
+    scenario.timeline.goals.iter().any(|goal| needs_write(goal) || work.may_miss(goal))
 }
 
 /// A write, its retry or its copy.

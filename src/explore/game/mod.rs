@@ -22,7 +22,7 @@ pub use position::{Doing, Position, WorkerState};
 pub use terms::{Stake, Terms};
 
 use super::{
-    example::{Wanted, confirmed_example, find},
+    example::{Wanted, confirmed_example, find, with_missed_goal},
     findings::Answer,
     model::{Choice, ModelProperty, PropertySet, Rules, World},
     scenario::{Reductions, Scenario, of_program},
@@ -103,8 +103,7 @@ impl Game {
             choices.first()?;
             let is_right = |violated: PropertySet| !is_broken || violated.contains(stake);
             let example = confirmed_example(board.timed.world, &choices, Pace::Any, is_right)?;
-            let last_time = example.last_time();
-            Some((example.text, last_time))
+            Some((with_missed_goal(&example.text), example.last_time()))
         })
     }
 

@@ -2,8 +2,7 @@
 
 use super::{
     clocks,
-    messages::line_at_store,
-    moves::{Kind, Move},
+    moves::{Kind, Move, line_at_store},
     notes::Notes,
     parts::{Actor, Pending, Rules, Service, Stores},
     property::{ModelProperty, PropertySet},

@@ -2,11 +2,9 @@
 
 use super::{
     making::Making,
-    moves::Mishap,
-    parts::{Pending, Rules},
+    moves::{Mishap, line_at_store},
 };
 use crate::{
-    ids::StoreId,
     sim::{Event, EventKind, Request, Task},
 };
 
@@ -52,19 +50,5 @@ impl Making<'_, '_> {
             && actor.unheard.is_empty()
             && !script.has_faults
             && actor.waits(scenario)
-    }
-}
-
-/// The line in which this write waits at its store, if it has to take its turn: the store, and whether it was checked.
-pub(super) fn line_at_store(rules: Rules, task: &Pending) -> Option<(StoreId, bool)> {
-    match task {
-        Task::Apply { request, .. } => Some((request.store, true)),
-        Task::Arrive { request, .. } if request.forwarded => {
-            let mut gateways = rules.scenario.timeline.stores.iter().filter_map(|it| it.forwards);
-            gateways
-                .any(|it| it.in_order && it.to == request.store)
-                .then_some((request.store, false))
-        }
-        _ => None,
     }
 }

@@ -288,3 +288,17 @@ fn sent_to(task: &Pending) -> Option<StoreId> {
     let Task::Arrive { request, .. } = task else { return None };
     (!request.forwarded).then_some(request.store)
 }
+
+/// The line in which this write waits at its store, if it has to take its turn: the store, and whether it was checked.
+pub(super) fn line_at_store(rules: Rules, task: &Pending) -> Option<(StoreId, bool)> {
+    match task {
+        Task::Apply { request, .. } => Some((request.store, true)),
+        Task::Arrive { request, .. } if request.forwarded => {
+            let mut gateways = rules.scenario.timeline.stores.iter().filter_map(|it| it.forwards);
+            gateways
+                .any(|it| it.in_order && it.to == request.store)
+                .then_some((request.store, false))
+        }
+        _ => None,
+    }
+}

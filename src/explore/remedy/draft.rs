@@ -4,14 +4,14 @@ use crate::{
     explore::{
         findings::Subject,
         model::PropertySet,
-        scenario::{Printer, Scenario, Step, print},
+        scenario::{Printer, Scenario, print},
     },
     ids::{RowId, StoreId},
     sim::EventKind,
     store::Policy,
     timeline::{
         Edit, Parsed, PieceKind,
-        ast::{Harm, Job, Span, Timeline, Write},
+        ast::{Harm, Span, Timeline, Write},
         parse_as_typed, set_policy, spell_name,
         words::spells,
     },
@@ -56,10 +56,9 @@ impl Draft {
     /// The text with `allow job-ran-twice`. `None` if it has that line, has no job, or names one, which asks for the job to
     /// run only once.
     pub(super) fn allowing_overlap(&self) -> Option<Self> {
-        let Scenario { timeline, steps, .. } = self.scenario();
-        let jobs: Vec<&Job> = steps.iter().filter_map(Step::job).collect();
-        let has_name = jobs.iter().any(|job| job.task.is_some());
-        if jobs.is_empty() || has_name || timeline.allows(Harm::JobRanTwice) {
+        let scenario = self.scenario();
+        let has_job = scenario.steps.iter().any(|step| step.job().is_some());
+        if !has_job || scenario.has_named_job() || scenario.timeline.allows(Harm::JobRanTwice) {
             return None;
         }
         Self::new(&format!("{}\n\nallow {}\n", self.text().trim_end(), Harm::JobRanTwice))

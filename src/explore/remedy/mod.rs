@@ -78,10 +78,14 @@ impl Explorer {
         // Only a lease that never expires could keep two jobs apart, and after one crash nobody would get that lock again.
         // So the overlap is allowed, and the rest is mended. If there's no rest, that line alone would be no fix.
         let tolerant = original.allowing_overlap()?;
-        if trial.report_in_full(&tolerant.parsed)?.answer != Answer::Broken {
+        let rest = trial.report_in_full(&tolerant.parsed)?;
+        let remedy = if rest.answer == Answer::Broken {
+            trial.smallest_change(&tolerant)?
+        } else if rest.has_foreign_release() {
+            trial.fewest_measures(&tolerant)?
+        } else {
             return None;
-        }
-        let remedy = trial.smallest_change(&tolerant)?;
+        };
         Some(Remedy { adds_allow_line: true, ..remedy })
     }
 }
@@ -102,7 +106,6 @@ impl Trial<'_, '_> {
         if can_be_fenced && let Some(remedy) = self.smallest_fence(&original.parsed) {
             return Some(remedy);
         }
-        self.states_left = self.explorer.options.states_max.min(SHARED_STATES_MAX);
         self.fewest_measures(original)
     }
 
@@ -130,6 +133,7 @@ impl Trial<'_, '_> {
 
     /// Tries each measure, then each pair, and so on.
     fn fewest_measures(&mut self, original: &Draft) -> Option<Remedy> {
+        self.states_left = self.explorer.options.states_max.min(SHARED_STATES_MAX);
         let all = Measure::all(original, self.explorer.options);
         let mut queue = VecDeque::from([(original.text().to_owned(), Vec::new(), 0)]);
         let mut tried = 0;

@@ -219,6 +219,11 @@ impl Scenario {
             .any(|it| self.timeline.locks[it.index()].nodes == 0)
     }
 
+    /// Whether a job has a name. Such a job may run only once, while others only mustn't overlap.
+    pub(crate) fn has_named_job(&self) -> bool {
+        self.steps.iter().filter_map(Step::job).any(|job| job.task.is_some())
+    }
+
     /// Whether the text gives a clock an offset or a rate, or sets one.
     pub(crate) fn has_own_clocks(&self) -> bool {
         let of_locks = self.timeline.locks.iter().map(|lock| lock.clock);
