@@ -1,11 +1,11 @@
 //! Checks any text. `fencelab check` calls this.
 
 use crate::{
-    explore::{Answer, Explorer, Options, Report, Slip},
+    explore::{Answer, Explorer, Options, Report},
     lang::say,
     program::Document,
     run::{Run, run},
-    timeline::{Diagnostic, Parsed},
+    timeline::{Diagnostic, Parsed, Slip},
     verdict::{Headline, Impact},
     wording::{self, Lang},
 };
@@ -54,7 +54,7 @@ impl Check {
             return wording::headline(&Headline::of(&self.timeline, &self.run), cast, lang);
         }
         if let Some(slip) = hiding_slip(&self.timeline, &self.run) {
-            return wording::report::not_proved_for(&slip, lang);
+            return wording::not_proved_for(&slip, lang);
         }
 
         if all > 0 {

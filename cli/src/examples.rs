@@ -65,6 +65,8 @@ fn text(code: Code) -> Option<&'static str> {
         Code::UnknownHarm => "allow job-run-twice\n",
         Code::AllowedCause => "allow tokens-regressed\n",
         Code::SeveralHarms => "allow job-ran-twice, oversold\n",
+        Code::IdleClient => "lock L\nA acquire\nB pause 30s\n",
+        Code::IgnoredFault => "lock L\nA acquire\nL restart\n",
         Code::NoWorker => "lock L\n",
         Code::OutsideWorker => "lock L\nworker A, B:\n  acquire\nrelease\n",
         Code::InsideWorker => "lock L\nworker A, B:\n  acquire\n  store S\n",

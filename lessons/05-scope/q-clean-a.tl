@@ -1,4 +1,4 @@
-lock Job  lease 10s  tokens from 41
+lock Job  lease 10s  tokens log from 41
 store Log  accepts token > seen
 
 0s   A acquire

@@ -5,7 +5,8 @@ store S  accepts token > seen
 
 0s      A acquire -> token=1
 366ms   A write "100" -> accepted
-588ms   L restart
+588ms   L snapshot
+588ms   L restore
 1s      B acquire -> token=2
 1.383s  B write "200" -> accepted
 

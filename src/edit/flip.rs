@@ -56,7 +56,10 @@ pub fn flips(parsed: &Parsed, run: &Run, handle: &Handle, followers: &Followers)
             return without_expectations(timeline).outcome;
         }
         let edited = followers.edit(parsed, handle, value).apply(text);
-        without_expectations(&parse_as_typed(&edited).timeline).outcome
+        let mut reparsed = parse_as_typed(&edited).timeline;
+        // A time doesn't change this list, and the caller may have emptied it.
+        reparsed.no_effect.clone_from(&timeline.no_effect);
+        without_expectations(&reparsed).outcome
     };
     outcome_flips(parsed, run, handle, &outcome)
 }

@@ -4,8 +4,8 @@ use super::{fault_kind::FaultKind, options::Options, risk::Risks};
 use crate::{
     ids::{Cast, ClientId, LockId},
     timeline::{
-        Parsed,
-        ast::{Misspelling, Property},
+        Slip,
+        ast::{NoEffectKind, Property},
     },
 };
 
@@ -101,30 +101,21 @@ pub enum Reason {
     UnwrittenGoal,
     /// A name looks like a misspelling of another, and counts as a second client, row or task.
     MisspeltName,
-}
-
-/// A slip in a text, which could be why nothing goes wrong.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Slip {
-    Name(Misspelling),
-    /// A goal about a row that nobody writes, as the text has it.
-    Goal(String),
+    /// A client is paused, crashed, cut off or given a wrong clock, and never acts.
+    IdleClient,
+    /// The simulator ignores one of the text's faults.
+    IgnoredFault,
 }
 
 impl Slip {
-    /// The first slip of a timeline, or of a program's statements.
-    pub(crate) fn of(parsed: &Parsed) -> Option<Self> {
-        if let Some(misspelling) = &parsed.timeline.misspelling {
-            return Some(Self::Name(misspelling.clone()));
-        }
-        let goal = parsed.timeline.unwritten_goals().next()?;
-        Some(Self::Goal(goal.span.of(parsed.text()).to_owned()))
-    }
-
     pub(super) fn reason(&self) -> Reason {
         match self {
             Self::Name(_) => Reason::MisspeltName,
             Self::Goal(_) => Reason::UnwrittenGoal,
+            Self::NoEffect(found) => match found.kind {
+                NoEffectKind::IdleClient => Reason::IdleClient,
+                NoEffectKind::IgnoredFault(_) => Reason::IgnoredFault,
+            },
         }
     }
 }

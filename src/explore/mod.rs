@@ -47,8 +47,8 @@ mod timed_coverage;
 mod timers;
 mod transition;
 
+pub(crate) use answer::ForeignRelease;
 pub use answer::{Answer, Finding, Near, Problem, Reason, Report};
-pub(crate) use answer::{ForeignRelease, Slip};
 pub use fault_kind::FaultKind;
 pub use options::{Explorer, Options};
 pub use policies::{PolicyReport, policy_reports};

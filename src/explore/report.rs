@@ -1,7 +1,7 @@
 //! Explores a text, and decides what the answer is.
 
 use super::{
-    answer::{Answer, Bound, Finding, ForeignRelease, OpenLine, Problem, Reason, Report, Slip},
+    answer::{Answer, Bound, Finding, ForeignRelease, OpenLine, Problem, Reason, Report},
     as_program::as_program,
     example::with_goal,
     fault_kind::FaultKind,
@@ -25,6 +25,7 @@ use crate::{
     sim::{Event, EventId, EventKind},
     store::Policy,
     time::Ms,
+    timeline::Slip,
     timeline::{
         Parsed,
         ast::{Action, Property, StoreFault},

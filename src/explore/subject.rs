@@ -1,7 +1,6 @@
 //! A text as the explorer needs it: its scenario, and its own run.
 
 use super::{
-    answer::Slip,
     fault_kind::FaultKind,
     model::{Rules, World},
     options::Explorer,
@@ -11,7 +10,7 @@ use super::{
 use crate::{
     program,
     run::{Run, run},
-    timeline::{Parsed, parse},
+    timeline::{Parsed, Slip, parse},
 };
 
 /// A text that is to be explored.

@@ -10,9 +10,12 @@ use crate::{
     time::Ms,
     timeline::{
         Drag, Parsed,
-        ast::{Action, AskKind, Line, LockFault, Span, Statement, Timeline, Write},
-        grammar::{Diagnostic, Mistake},
-        words::Word,
+        ast::{
+            Action, AskKind, IgnoredFault, Line, LockFault, NoEffect, NoEffectKind, Span,
+            Statement, Timeline, Write,
+        },
+        grammar::{Code, Diagnostic, Mistake, Problem},
+        words::{Word, unquoted},
     },
     token::TokenSource,
     verdict::Impact,
@@ -35,7 +38,43 @@ pub fn timeline_pitfalls(parsed: &Parsed) -> Vec<Diagnostic> {
         pointless_drag(parsed),
     ];
     let others = others.into_iter().flatten().chain(unwritten_goals(parsed));
-    of_writes.into_iter().chain(others).collect()
+    of_writes.into_iter().chain(others).chain(lines_without_effect(parsed)).collect()
+}
+
+/// The warnings about clients that never act, and about faults that the simulator ignores.
+fn lines_without_effect(parsed: &Parsed) -> Vec<Diagnostic> {
+    let timeline = &parsed.timeline;
+    let is_about_name =
+        |warning: &&Diagnostic| matches!(warning.code(), Code::MisspeltName | Code::NameTaken);
+    let name_warnings = parsed.diagnostics.iter().filter(is_about_name);
+    let misspelt: Vec<&str> =
+        name_warnings.map(|warning| unquoted(warning.span.of(parsed.text()))).collect();
+
+    let mut warnings = Vec::new();
+    for found in &timeline.no_effect {
+        // The warning about its name says more, and has a fix.
+        if misspelt.contains(&unquoted(&found.name)) {
+            continue;
+        }
+        let name = found.name.as_str().into();
+        let problem = match found.kind {
+            NoEffectKind::IdleClient => Problem::IdleClient { name },
+            NoEffectKind::IgnoredFault(fault) => Problem::IgnoredFault { fault, name },
+        };
+        let warning = Diagnostic::new(problem, found.line, found.span).into_warning();
+        warnings.push(warning.meaning(restart_that_forgets(found, timeline).as_deref()));
+    }
+    warnings
+}
+
+/// The line to write in place of an ignored `L restart`. After a snapshot, `restore` wouldn't forget everything.
+fn restart_that_forgets(found: &NoEffect, timeline: &Timeline) -> Option<String> {
+    if found.kind != NoEffectKind::IgnoredFault(IgnoredFault::LockRestart) {
+        return None;
+    }
+    let is_snapshot =
+        |line: &Line| matches!(line.statement, Statement::LockFault(_, LockFault::Snapshot, _));
+    (!timeline.lines.iter().any(is_snapshot)).then(|| format!("{} restore", found.name))
 }
 
 /// The warnings about goals that nothing could change, such as one with a typo in its row.

@@ -9,6 +9,7 @@
 // - `grammar` parses each line, or records the `Problem` that stopped it.
 // - `diagnostics` works out what was meant, offers a repair, and words the message.
 // - `editor` completes, formats and rewrites a text.
+// - `slip` says why a readable text may prove nothing.
 
 #[doc(hidden)]
 pub mod ast;
@@ -17,6 +18,7 @@ pub(crate) mod editor;
 pub(crate) mod grammar;
 #[doc(hidden)]
 pub mod limits;
+mod slip;
 pub(crate) mod words;
 
 #[doc(inline)]
@@ -34,6 +36,7 @@ pub use {
         Habit, Mistake, NameKind, Problem, QUOTE_CHARS_MAX, Quote, has_timeline_line,
         parse_as_typed,
     },
+    slip::Slip,
     words::{
         Piece, PieceKind, is_newline, parse_time, spell_name, spell_time, with_plain_line_ends,
     },

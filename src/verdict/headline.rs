@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     sim::{Event, EventId},
-    timeline::ast::{Misspelling, Timeline},
+    timeline::ast::{Misspelling, NoEffect, Timeline},
 };
 
 /// A run's [`Outcome`] in detail, for [`wording::headline`](crate::wording::headline).
@@ -35,6 +35,7 @@ pub(crate) enum Detail {
     /// An operation took effect this many times, which is more than twice.
     Repeated(usize),
     Misspelt(Misspelling),
+    NoEffect(NoEffect),
 }
 
 impl Headline {
@@ -58,18 +59,26 @@ impl Headline {
                 (times > 2).then_some(Detail::Repeated(times))
             }
             Outcome::MisspeltName => timeline.misspelling.clone().map(Detail::Misspelt),
+            Outcome::NoEffect => {
+                worst::doubtful_line(timeline, events).cloned().map(Detail::NoEffect)
+            }
             _ => None,
         };
         let blamed = match &detail {
             Some(Detail::Goal(missed)) => missed.event.into_iter().collect(),
             Some(Detail::Deadlock(waits)) => waits.iter().map(|wait| wait.event).collect(),
             Some(Detail::Starved(starved)) => vec![starved.wait.event],
-            Some(Detail::Repeated(_) | Detail::Misspelt(_)) | None => blamed.to_vec(),
+            Some(Detail::Repeated(_) | Detail::Misspelt(_) | Detail::NoEffect(_)) | None => {
+                blamed.to_vec()
+            }
         };
 
         // These matter more than a wait that has ended.
         let outranks_outage = outcome.impact() == Impact::Harm
-            || matches!(outcome, Outcome::Deadlock { .. } | Outcome::MisspeltName);
+            || matches!(
+                outcome,
+                Outcome::Deadlock { .. } | Outcome::MisspeltName | Outcome::NoEffect
+            );
         let outage = if outranks_outage { None } else { outage::longest(timeline, events) };
         Self { outcome, events: blamed, cut, detail, uses_lock: uses_lock(events), outage }
     }

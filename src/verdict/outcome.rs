@@ -240,6 +240,8 @@ pub enum Outcome {
     CutShort,
     /// The run ended well, but a name looks misspelt, which may have removed the accident.
     MisspeltName,
+    /// The run ended well, but a client has trouble and never acts, or the simulator ignores a fault.
+    NoEffect,
     /// Nothing went wrong, and something was written.
     InOrder,
     /// Nothing went wrong, and jobs were done, but nothing was written.
@@ -319,6 +321,7 @@ impl Outcome {
             Self::TwoBelieve { .. } => "two-believe",
             Self::CutShort => "cut-short",
             Self::MisspeltName => "misspelt-name",
+            Self::NoEffect => "no-effect",
             Self::InOrder => "in-order",
             Self::JobsInOrder => "jobs-in-order",
             Self::NoWrites => "no-writes",
@@ -359,7 +362,7 @@ impl Outcome {
                 Impact::Blocked
             }
             Self::InOrder | Self::JobsInOrder => Impact::Fine,
-            Self::MisspeltName | Self::NoWrites => Impact::Nothing,
+            Self::MisspeltName | Self::NoEffect | Self::NoWrites => Impact::Nothing,
         }
     }
 }

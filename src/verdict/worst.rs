@@ -7,9 +7,9 @@ use super::{
 use crate::{
     ids::{ClientId, KeyId, LockId},
     lease::Denied,
-    sim::{Event, EventId, EventKind, JobSpan, LeaseSpan, Place, Request, Spans, Trace},
+    sim::{Change, Event, EventId, EventKind, JobSpan, LeaseSpan, Place, Request, Spans, Trace},
     store::Policy,
-    timeline::ast::{Goal, ReasonKind, Timeline},
+    timeline::ast::{Goal, LockFault, NoEffect, ReasonKind, Span, Timeline},
 };
 use litemap::LiteMap;
 
@@ -34,6 +34,8 @@ impl Outcome {
             worst.cut_short()
         } else if ends_well && timeline.misspelling.is_some() {
             Self::MisspeltName
+        } else if ends_well && doubtful_line(timeline, &trace.events).is_some() {
+            Self::NoEffect
         } else {
             worst
         }
@@ -80,6 +82,21 @@ impl Outcome {
             })
             .unwrap_or_else(|| quiet(events))
     }
+}
+
+/// The first line without an effect that keeps a run from being called good.
+pub(super) fn doubtful_line<'t>(timeline: &'t Timeline, events: &[Event]) -> Option<&'t NoEffect> {
+    // Published figures show a counter on disk this way, and have to keep their headline.
+    let restarts_only_a_counter = |event: &Event| {
+        let EventKind::LockFault { lock, fault: LockFault::Restart } = event.kind else {
+            return false;
+        };
+        let names_its_tokens = timeline.locks[lock.index()].tokens.span != Span::default();
+        names_its_tokens && event.changes.contains(&Change::Lock { lock, grant: None })
+    };
+    timeline.no_effect.iter().find(|found| {
+        !events.iter().any(|event| event.line == Some(found.line) && restarts_only_a_counter(event))
+    })
 }
 
 /// Whether the first lost write was only replaced by its own repetition, as a payment that is made twice is. The
@@ -139,6 +156,7 @@ pub(super) fn blamed<'a>(
         | Outcome::JobUnfinished { .. }
         | Outcome::CutShort
         | Outcome::MisspeltName
+        | Outcome::NoEffect
         | Outcome::InOrder
         | Outcome::JobsInOrder
         | Outcome::NoWrites => return None,

@@ -6,14 +6,12 @@ use super::{
     outage::outage,
     outcome::{outcome, outcome_of_design, row_value},
     pick, say,
+    slip::{misspelling, no_effect},
 };
 use crate::{
     ids::{Cast, Value},
     printable::Printable,
-    timeline::{
-        ast::{Comparison, Goal, Misspelling},
-        words::unquoted,
-    },
+    timeline::ast::{Comparison, Goal},
     verdict::{Detail, Headline, Outcome, Starved, Stuck, Wait},
 };
 use std::cmp::Ordering::{Equal, Greater, Less};
@@ -28,10 +26,8 @@ pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
         Some(Detail::Deadlock(waits)) => deadlock(waits, cast, lang),
         Some(Detail::Starved(client)) => starved(client, cast, lang),
         Some(Detail::Repeated(times)) => repeated(headline.outcome, *times, cast, lang),
-        Some(Detail::Misspelt(name)) => {
-            let why = misspelling(name, lang);
-            say!(lang, zh: "还不能下结论：{why}", en: "No verdict yet: {why}")
-        }
+        Some(Detail::Misspelt(name)) => no_verdict(&misspelling(name, lang), lang),
+        Some(Detail::NoEffect(line)) => no_verdict(&no_effect(line, lang), lang),
     };
     if headline.cut && headline.outcome != Outcome::CutShort {
         text += pick!(lang, zh: "", en: " ");
@@ -45,13 +41,8 @@ pub fn headline(headline: &Headline, cast: &Cast, lang: Lang) -> String {
     say!(lang, zh: "{wait}{text}", en: "{wait} {text}")
 }
 
-/// Which name is in doubt, as the second half of a sentence.
-pub(crate) fn misspelling(name: &Misspelling, lang: Lang) -> String {
-    let typed = Printable(unquoted(&name.typed));
-    let meant = Printable(unquoted(&name.meant));
-    say!(lang,
-        zh: "“{typed}”像是“{meant}”写错了，现在算作另一个名字。",
-        en: "“{typed}” looks like a misspelling of “{meant}”, and counts as another name.")
+fn no_verdict(why: &str, lang: Lang) -> String {
+    say!(lang, zh: "还不能下结论：{why}", en: "No verdict yet: {why}")
 }
 
 fn repeated(doubled: Outcome, times: usize, cast: &Cast, lang: Lang) -> String {

@@ -16,6 +16,7 @@ mod outage;
 mod outcome;
 mod remedy;
 pub mod report;
+mod slip;
 mod state;
 mod suggestion;
 
@@ -25,6 +26,7 @@ pub use event::event;
 pub use headline::headline;
 pub use judgement::judged;
 pub use outcome::outcome;
+pub(crate) use slip::not_proved_for;
 
 #[doc(hidden)]
 pub use {

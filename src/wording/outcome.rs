@@ -34,6 +34,9 @@ pub(super) fn outcome_of_design(
         Outcome::MisspeltName => say!(lang,
             zh: "还不能下结论：有个名字像是写错了。",
             en: "No verdict yet: a name looks misspelt."),
+        Outcome::NoEffect => say!(lang,
+            zh: "还不能下结论：有一行不起作用。",
+            en: "No verdict yet: one line has no effect."),
         Outcome::GoalMissed { store, row, value, .. } => {
             let row = target(store, row, cast, lang);
             let value = row_value(value, cast, lang);
@@ -321,6 +324,7 @@ pub fn outcome_in_short(outcome: Outcome, lang: Lang) -> &'static str {
         Outcome::GoalMissed { .. } => pick!(lang, zh: "不符合要求", en: "goal missed"),
         Outcome::Deadlock { .. } => pick!(lang, zh: "死锁", en: "deadlock"),
         Outcome::MisspeltName => pick!(lang, zh: "名字写错", en: "misspelt name"),
+        Outcome::NoEffect => pick!(lang, zh: "有一行无效", en: "line without effect"),
         Outcome::Starved { .. } => pick!(lang, zh: "拿不到锁", en: "no turn"),
         Outcome::StuckLock { .. } => pick!(lang, zh: "拿不到锁", en: "lock stuck"),
         Outcome::LateRefused { .. } => pick!(lang, zh: "写入被拒绝", en: "write rejected"),

@@ -5,12 +5,12 @@ use super::{
     explored::{assumed, can_go_wrong, does_no_harm, grouped, in_every_order, violated},
     fault_kinds, headline,
     judgement::kept,
-    pick, property, say, verdict,
+    not_proved_for, pick, property, say, verdict,
 };
 use crate::{
     explore::{
         Answer, Bound, Explorer, FaultKind, Finding, ForeignRelease, OpenLine, Options, Problem,
-        Reason, Report, Slip,
+        Reason, Report,
     },
     printable::Printable,
     run::run,
@@ -200,22 +200,6 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
                 zh: "没有可破坏的：哪种顺序都没有出错，但这条时间线不足以证明它安全。",
                 en: "Nothing to break: no order goes wrong, but this timeline doesn't prove the design safe."),
         },
-    }
-}
-
-pub(crate) fn not_proved_for(slip: &Slip, lang: Lang) -> String {
-    match slip {
-        Slip::Name(name) => {
-            let why = headline::misspelling(name, lang);
-            say!(lang, zh: "不能证明安全：{why}", en: "Not proved safe: {why}")
-        }
-        Slip::Goal(goal) => {
-            let goal = Printable(goal);
-            say!(lang,
-                zh: "不能证明安全：没有谁写`{goal}`检查的数据，这个目标什么也没检查。目标里的存储和行要和write一致。",
-                en: "Not proved safe: nobody writes to the row that `{goal}` is about, so that goal checks nothing. Name the \
-                     same store and row as the writes do.")
-        }
     }
 }
 

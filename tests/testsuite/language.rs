@@ -90,7 +90,10 @@ fn every_mistake_is_pointed_at_and_mended() {
     }
     // Tests next to the limits cover these.
     let limits = [Code::TextTooLong, Code::TooManyLines, Code::NameTooLong, Code::TooManyNames];
-    let of_timelines = Code::ALL.into_iter().filter(|code| *code < Code::NoWorker);
+    // Only a whole, readable text has these. See `no_effect.rs`.
+    let pitfalls = [Code::IdleClient, Code::IgnoredFault];
+    let of_timelines =
+        Code::ALL.into_iter().filter(|code| *code < Code::NoWorker && !pitfalls.contains(code));
     let missing: Vec<_> =
         of_timelines.filter(|code| !seen.contains(code) && !limits.contains(code)).collect();
     assert!(missing.is_empty(), "no fixture shows {missing:?}");

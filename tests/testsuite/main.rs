@@ -29,6 +29,7 @@ mod library;
 mod lock_faults;
 mod manual;
 mod messages;
+mod no_effect;
 mod options;
 mod oracle;
 mod orders;

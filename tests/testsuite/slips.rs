@@ -118,7 +118,7 @@ fn a_client_that_is_only_paused_is_taken_for_any_name_near_it() {
     for (one, other) in
         [("worker1", "worker2"), ("worker1", "worker10"), ("pod-a", "pod-b"), ("A", "B")]
     {
-        assert_eq!(Document::parse(&story(one, other)).diagnostics, [], "{other}");
+        assert_eq!(only_diagnostic(&story(one, other)).code().as_text(), "idle-client", "{other}");
     }
 }
 

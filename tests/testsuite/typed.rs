@@ -135,13 +135,13 @@ fn a_line_with_one_possible_meaning_is_accepted() {
 #[test]
 fn a_word_that_is_valid_as_a_name_stays_a_name() {
     let texts = [
-        "lock L\nLock acquire\nStore acquire\nClient acquire\nExpect renew\nLease pause 1s\nsteps heal",
+        "lock L\nLock acquire\nStore acquire\nClient acquire\nExpect renew\nLease pause 1s\nLease renew\nsteps acquire",
         "lock Lock\nstore Store\nLock revoke\nStore restore\nA acquire Lock\nA read Store",
         "lock Delay\nlock Token\nlock Then\nlock if\nA acquire Delay\nA acquire Token\nA renew Then\nA acquire if",
         "store Row\nstore Empty\nstore Keeps\nA read Row\nA read Empty\nA partition from Row Empty Keeps",
         "lock Work\nT1 acquire Work\nＴ２ acquire\nAlways acquire\nWorker acquire\nif acquire",
         "lock At\nstore Oversold\nA acquire\nexpect A believes At\nexpect Oversold empty",
-        "store Storage\nstore Granted\nA heal -> Storage accepts -> Granted accepts",
+        "store Storage\nstore Granted\nA partition -> Storage accepts -> Granted accepts",
         "store S  rows X Gap Accepts any",
         "lock L\n1s  s acquire\n2s  min acquire\n3m  秒 acquire",
         "store S\nA write \"a // b\u{2028}“c”\u{200b}\"",

@@ -11,7 +11,7 @@ use fencelab::{
     explore::{Answer, Explorer},
     program::Document,
     say,
-    timeline::{Diagnostic, limits::DIAGNOSTICS_MAX},
+    timeline::{Diagnostic, Slip, limits::DIAGNOSTICS_MAX},
     verdict::Headline,
     wording::{self, Lang},
 };
@@ -65,6 +65,13 @@ pub fn judge(
         return UNREADABLE;
     };
 
+    // A page's figure that claims nothing only shows a run, so the warning about its line is enough.
+    let has_no_effect = matches!(Slip::of(&document.parsed), Some(Slip::NoEffect(_)));
+    let is_bare_figure = fence_line.is_some() && expects_nothing(document, &check);
+    if check.answer == Answer::NothingToBreak && has_no_effect && is_bare_figure {
+        return 0;
+    }
+
     let status = explore::status(check.answer);
     let misses = misses(document, &check, lang);
     if misses.is_empty() {
@@ -110,11 +117,14 @@ fn misses(document: &Document, check: &Check, lang: Lang) -> Vec<(u32, String)> 
     misses
 }
 
+fn expects_nothing(document: &Document, check: &Check) -> bool {
+    check.run.expectations.is_empty() && document.parsed.timeline.goals.is_empty()
+}
+
 /// A timeline that expects nothing passes even if it loses a write, so its line has to say what happened.
 fn sentence(document: &Document, check: &Check, lang: Lang) -> String {
     let timeline = &document.parsed.timeline;
-    let expects_nothing = check.run.expectations.is_empty() && timeline.goals.is_empty();
-    if document.is_program || check.answer != Answer::Safe || !expects_nothing {
+    if document.is_program || check.answer != Answer::Safe || !expects_nothing(document, check) {
         return check.sentence(lang);
     }
     let headline = Headline::of(&document.parsed, &check.run);

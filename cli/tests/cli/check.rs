@@ -147,3 +147,16 @@ fn a_timeline_that_expects_nothing_gets_its_outcome() {
         assert!(out.contains(outcome) && out.contains("fencelab explore"), "{out}");
     }
 }
+
+#[test]
+fn a_line_without_an_effect_fails_a_figure_only_if_that_claims_something() {
+    let idle = LOST.replace("A pause", "C pause").replace("32s", "2s");
+    let claimed = format!("{idle}expect acknowledged-write-lost holds\n");
+    let files = [("a.tl", &*idle), ("bare.md", &figure(&idle)), ("claimed.md", &figure(&claimed))];
+    let folder = folder_with("no-effect", &files);
+    for (file, status) in [("a.tl", 4), ("bare.md", 0), ("claimed.md", 4)] {
+        let (code, out, errors) = fencelab_in(&folder, &format!("check {file} --lang en"));
+        assert_eq!(code, Some(status), "{file}");
+        assert!((out + &errors).contains("C never sends a request"), "{file}");
+    }
+}

@@ -10,6 +10,7 @@ mod fault;
 pub(super) mod figure;
 mod goal;
 mod harm;
+mod no_effect;
 mod property;
 mod scene;
 mod timeline;
@@ -19,11 +20,11 @@ pub use claims::{Claim, DenialKind, Expect, Expected, FinalClaim, ReasonKind};
 pub use fault::{ClientFault, LockFault, LockFaultKind, Peer, StoreFault, StoreFaultKind};
 pub use goal::{Comparison, Goal};
 pub use harm::{Allowance, Harm};
+pub use no_effect::{IgnoredFault, NoEffect, NoEffectKind};
 pub use property::Property;
 pub use scene::{ClientSpec, Forward, LockSpans, LockSpec, StoreSpans, StoreSpec};
-pub use timeline::{Line, Statement, Timeline, When};
+pub use timeline::{Line, Misspelling, Statement, Timeline, When};
 
 pub(crate) use crash::{UNTIL_THE_END, lasts_until_the_end, settle_crashes};
-pub(crate) use timeline::Misspelling;
 
 pub use super::words::{Span, Spanned};

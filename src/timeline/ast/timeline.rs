@@ -6,6 +6,7 @@ use super::{
     fault::{ClientFault, LockFault, StoreFault},
     goal::Goal,
     harm::Allowance,
+    no_effect::NoEffect,
     scene::{ClientSpec, LockSpec, StoreSpec},
 };
 use crate::{
@@ -48,11 +49,14 @@ pub struct Timeline {
     pub allowed: Vec<Allowance>,
     /// The first name that looks like a slip for another.
     pub(crate) misspelling: Option<Misspelling>,
+    /// The lines that test nothing, in text order.
+    #[doc(hidden)]
+    pub no_effect: Vec<NoEffect>,
 }
 
 /// A name that was probably meant to be another. Until it's repaired, a good ending may be due to the mistake.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Misspelling {
+pub struct Misspelling {
     pub(crate) typed: String,
     pub(crate) meant: String,
 }
@@ -154,7 +158,7 @@ impl Line {
     }
 
     /// Where its own write goes, and those that its expectations imply.
-    fn written_rows(&self) -> impl Iterator<Item = (StoreId, RowId)> {
+    pub(crate) fn written_rows(&self) -> impl Iterator<Item = (StoreId, RowId)> {
         let implied = self.expected.iter().filter_map(|expected| match expected.kind {
             Claim::Accepted { implied } | Claim::Rejected { implied, .. } => implied,
             _ => None,

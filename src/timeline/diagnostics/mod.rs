@@ -6,10 +6,12 @@ mod diagnose;
 mod habits;
 mod message;
 mod mistakes;
+mod no_effect;
 mod problems;
 mod repair;
 mod repetition;
 
 pub use diagnose::parse;
 
+pub(crate) use no_effect::no_effect_message;
 pub(crate) use repair::repairs_in_program;

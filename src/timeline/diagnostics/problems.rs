@@ -1,11 +1,11 @@
 //! The message and help for each problem, in both languages.
 
-use super::{habits::habit_message, mistakes::mistake_message};
+use super::{habits::habit_message, mistakes::mistake_message, no_effect::no_effect_message};
 use crate::{
     lang::{Lang, pick, say},
     store::Policy,
     timeline::{
-        ast::Harm,
+        ast::{Harm, NoEffectKind},
         grammar::{NameKind, Problem, Quote},
     },
 };
@@ -15,6 +15,10 @@ pub(super) fn problem_message(problem: &Problem, lang: Lang) -> [String; 2] {
     match problem {
         Problem::Habit(habit) => habit_message(habit, lang),
         Problem::Mistake(mistake, word) => mistake_message(*mistake, word, lang),
+        Problem::IdleClient { name } => no_effect_message(NoEffectKind::IdleClient, name, lang),
+        Problem::IgnoredFault { fault, name } => {
+            no_effect_message(NoEffectKind::IgnoredFault(*fault), name, lang)
+        }
         Problem::UnknownStatement { word } => [
             say!(lang, zh: "一行不能以“{word}”开头", en: "a line can't start with `{word}`"),
             say!(lang,

@@ -85,6 +85,8 @@ impl Diagnostic {
                 | Code::WatchdogNeverRenews
                 | Code::UnwrittenGoal
                 | Code::MisspeltName
+                | Code::IdleClient
+                | Code::IgnoredFault
         )
     }
 

@@ -95,6 +95,12 @@ impl Lookalikes {
         }
     }
 
+    /// The line and the span of a client's declaration, or else of its first use.
+    pub(super) fn first_mention(&self, client: ClientId) -> Option<(u32, Span)> {
+        let is_client = |name: &&Name| name.kind == NameKind::Client && name.id == client.0;
+        self.names.iter().find(is_client).map(|name| (name.line, name.span))
+    }
+
     fn note_action(&mut self, client: ClientId, action: &Action) {
         if let Some(name) = self.find(NameKind::Client, client.0) {
             name.acts |= !matches!(action, Action::Pause(_));
@@ -107,7 +113,7 @@ impl Lookalikes {
     }
 
     /// Returns the warnings, and the first misspelling among them.
-    pub(super) fn finish(mut self, lines: &[Line]) -> (Vec<Diagnostic>, Option<Misspelling>) {
+    pub(super) fn finish(&mut self, lines: &[Line]) -> (Vec<Diagnostic>, Option<Misspelling>) {
         for line in lines {
             if let Statement::Do(client, action) = &line.statement {
                 self.note_action(*client, action);

@@ -16,6 +16,7 @@ mod habit;
 mod header;
 mod lookalikes;
 mod name_kind;
+mod no_effect;
 mod parsed;
 mod parser;
 mod problem;

@@ -8,6 +8,7 @@ use super::{
     figure::{caption_errors, is_figure_line, parse_figure_line, take_drag_marks, take_remarks},
     goal::parse_goal,
     header::{is_header_line, parse_header},
+    no_effect::find_no_effect,
     parsed::Parsed,
     problem::Problem,
     recorder::CompletionRecorder,
@@ -178,7 +179,7 @@ impl<'t> Parser<'t> {
     }
 
     /// Adds the warnings, and returns all that was parsed.
-    pub(crate) fn finish(self, pieces: Vec<Piece>, lines: &[SourceLine]) -> Parsed {
+    pub(crate) fn finish(mut self, pieces: Vec<Piece>, lines: &[SourceLine]) -> Parsed {
         let mut figure = self.figure;
         let drag_warnings = take_drag_marks(lines, &mut figure);
         figure.spans.sort_unstable_by_key(|span| span.start);
@@ -205,8 +206,10 @@ impl<'t> Parser<'t> {
             goals: self.goals,
             allowed: self.allowed,
             misspelling,
+            no_effect: Vec::new(),
         };
         settle_crashes(&mut timeline);
+        timeline.no_effect = find_no_effect(&timeline, &self.names.lookalikes);
 
         let mut respelled = Vec::new();
         for line in lines {

@@ -1,7 +1,7 @@
 //! Every problem that a timeline or a program can have, with its code. Their messages are in `diagnostics/`.
 
 use super::{habit::Habit, name_kind::NameKind, quote::Quote};
-use crate::time::Ms;
+use crate::{time::Ms, timeline::ast::IgnoredFault};
 
 macro_rules! problems {
     (
@@ -165,6 +165,10 @@ problems! {
     AllowedCause { cause: &'static str } = "allowed-cause",
     /// An `allow` line has a second name.
     SeveralHarms = "several-harms",
+    /// A pitfall: a client has trouble, and never acts.
+    IdleClient { name: Quote } = "idle-client",
+    /// A pitfall: the simulator ignores this fault of the client, lock or store `name`.
+    IgnoredFault { fault: IgnoredFault, name: Quote } = "ignored-fault",
     ;
     NoWorker = "no-worker",
     OutsideWorker = "outside-worker",

@@ -187,7 +187,8 @@ impl Recording {
                 }
                 &["L failover renewing"]
             }
-            Restart::KeepingData => &["L restart"],
+            // It saves its lease and its counter, and loads them again.
+            Restart::KeepingData => &["L snapshot", "L restore"],
             // Neither the grant nor the counter is there any more.
             Restart::LosingData => {
                 self.lease_end = crashed;

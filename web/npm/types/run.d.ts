@@ -302,6 +302,7 @@ export type Outcome = {
     /** The client that was granted it then. */ second: ClientId, }
   | { "kind": "cut-short" }
   | { "kind": "misspelt-name" }
+  | { "kind": "no-effect" }
   | { "kind": "in-order" }
   | { "kind": "jobs-in-order" }
   | { "kind": "no-writes" });

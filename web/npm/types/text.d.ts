@@ -87,6 +87,8 @@ export type DiagnosticCode =
   | "unknown-harm"
   | "allowed-cause"
   | "several-harms"
+  | "idle-client"
+  | "ignored-fault"
   | "no-worker"
   | "outside-worker"
   | "inside-worker"

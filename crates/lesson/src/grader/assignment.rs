@@ -242,3 +242,23 @@ fn goal_lines(parsed: &Parsed) -> BTreeSet<u32> {
 fn line(parsed: &Parsed, number: u32) -> &str {
     parsed.whole_line(number).of(parsed.text()).trim()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use fencelab::{explore::Options, timeline::ast::Harm};
+
+    #[test]
+    fn the_allow_lines_of_the_exercise_replace_those_of_the_student() {
+        let job = "lock L\nworker A, B:\n  acquire\n  work 50s\n  release\n";
+        for (given, wanted) in [("", &[][..]), ("allow starved", &[Harm::Starved])] {
+            let explorer = Explorer::new(Options::default());
+            let exercise = Assignment::new(&format!("{job}{given}"), &[], explorer, Lang::En);
+            let answer = Document::parse(&format!("allow job-ran-twice\n{job}"));
+            let graded = exercise.unwrap().with_goals(&answer, Lang::En).unwrap();
+
+            let allowed = &graded.parsed.timeline.allowed;
+            assert_eq!(allowed.iter().map(|line| line.harm).collect::<Vec<_>>(), wanted);
+        }
+    }
+}

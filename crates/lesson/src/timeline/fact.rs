@@ -208,7 +208,13 @@ impl Asked<'_> {
     fn flip(&self, of: &str) -> Result<String, Words> {
         let (line, which) = and_number(of)?;
         let handle = self.handle(line)?;
-        let found = flips(self.parsed, self.run, &handle, &Followers::default());
+
+        // A line without an effect gives all good endings one outcome, but stored lessons count the flips between them.
+        let mut parsed = self.parsed.clone();
+        parsed.timeline.no_effect.clear();
+        let run = fencelab::run(&parsed.timeline);
+
+        let found = flips(&parsed, &run, &handle, &Followers::default());
         let flip = found.get(which - 1).ok_or_else(
             || bilingual!(zh: "没有这么多结论翻转处", en: "there are not so many flip points"),
         )?;
@@ -276,5 +282,12 @@ mod tests {
             assert!(told(query).contains(en), "{query}: {}", told(query));
         }
         assert!(fact("A explodes", "outcome", Lang::En).is_err());
+    }
+
+    #[test]
+    fn a_line_without_an_effect_hides_no_flip_point() {
+        let text = "lock L\nstore S\n0s A acquire\n0s A write \"a\"\n5s A check then write \"b\"\n";
+        let flip = |text: &str| fact(text, "flip A check", Lang::En).expect("it has one");
+        assert_eq!(flip(&format!("{text}6s C pause 1s")), flip(text));
     }
 }

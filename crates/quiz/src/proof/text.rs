@@ -22,6 +22,10 @@ pub(super) fn check_readable(document: &Document) -> Result<(), Flaw> {
 pub(super) fn first_warning(document: &Document) -> Option<Flaw> {
     // Lines may well be grouped by client, since the search tries every order.
     let warning = document.diagnostics.iter().find(|found| found.code() != Code::OutOfOrder)?;
+    // Such a text is tried as it's written. It only doesn't show what its author thinks.
+    if matches!(warning.code(), Code::IdleClient | Code::IgnoredFault) {
+        return Some(Flaw::unproved(line(warning), message(warning)));
+    }
     Some(Flaw::untried(line(warning), message(warning)))
 }
 

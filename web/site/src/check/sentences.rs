@@ -31,7 +31,10 @@ pub fn check(book: &Book, report: &mut Report) {
                     let chosen = figure.setup(text, &lesson.timelines, book.langs[0]);
                     let is_excused =
                         chosen.is_ok_and(|chosen| !has_only_named_controls(text, &chosen));
-                    report.problems.push(problem.warning_if(is_excused).at(&place));
+                    // A line without an effect has taken away the good endings that an earlier release showed.
+                    let is_unproved = !is_excused && !parse(text).timeline.no_effect.is_empty();
+                    let problem = problem.warning_if(is_excused).unproved_if(is_unproved);
+                    report.problems.push(problem.at(&place));
                 }
             }
         }
