@@ -17,6 +17,7 @@ mod outage;
 mod outcome;
 mod remedy;
 pub mod report;
+mod slip;
 mod state;
 mod suggestion;
 
@@ -26,6 +27,7 @@ pub use event::event;
 pub use headline::headline;
 pub use judgement::judged;
 pub use outcome::outcome;
+pub(crate) use slip::not_proved_for;
 
 #[doc(hidden)]
 pub use {

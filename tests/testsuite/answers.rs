@@ -132,7 +132,8 @@ fn an_example_has_no_pause_that_it_can_do_without() {
 fn an_exercises_goals_decide_and_other_harm_is_told() {
     let text = program("store S\nalways S <= 2", "read; write +1 from read");
     let explorer = Explorer::new(Options::default()).for_exercise();
-    let report = explorer.report(&parse(&text), &mut |_| ControlFlow::Continue(())).expect("it's readable");
+    let report =
+        explorer.report(&parse(&text), &mut |_| ControlFlow::Continue(())).expect("it's readable");
     assert_eq!(
         (report.answer, report.harm[0].problem),
         (Safe, Problem::Property(Property::AcknowledgedWriteLost))

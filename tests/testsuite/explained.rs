@@ -258,8 +258,10 @@ fn a_program_may_take_more_than_a_day() {
     let paused =
         tried(&program(scene, "acquire; read; work 1m; write +1 from read")).broken.remove(0).text;
     assert!(paused.contains("L clock +24h  # = A pause 24h"), "{paused}");
-    let overlong =
-        program(&(scene.replace("24h", "12h") + "\nallow job-ran-twice\nallow acknowledged-write-lost"), "acquire; read; work 13h; write +1 from read");
+    let overlong = program(
+        &(scene.replace("24h", "12h") + "\nallow job-ran-twice\nallow acknowledged-write-lost"),
+        "acquire; read; work 13h; write +1 from read",
+    );
     let scaled = by(short_pauses(), &overlong).broken.remove(0).text;
     assert!(scaled.starts_with("# all times ÷ 10\n") && !scaled.contains("clock"), "{scaled}");
 }

@@ -1,8 +1,16 @@
 //! The timelines and programs of each release keep their verdicts: those of version 0.1.4, or of their own
 //! release if that is later.
 
-use fencelab::{Headline, explore::{Explorer, Options}, program::Document};
-use std::{collections::{BTreeMap, BTreeSet}, fs, path::Path};
+use fencelab::{
+    Headline,
+    explore::{Explorer, Options},
+    program::Document,
+};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    path::Path,
+};
 
 /// Texts by the name of their timeline.
 type ByName = BTreeMap<String, String>;
@@ -55,7 +63,11 @@ fn every_stored_timeline_keeps_its_verdict() {
         assert!(texts.keys().eq(verdicts.keys()), "{release} lacks a verdict");
         for (name, text) in texts {
             let recorded = &verdicts[&name];
-            assert_eq!(&verdict(&text, explorer.for_exercise()), recorded, "{release}: {name}\n{text}");
+            assert_eq!(
+                &verdict(&text, explorer.for_exercise()),
+                recorded,
+                "{release}: {name}\n{text}"
+            );
 
             let of_design = verdict(&text, explorer);
             if of_design != *recorded {

@@ -8,8 +8,10 @@ use super::{
 };
 use crate::{
     explore::{
-        example::{Discovery, Example, Found, Wanted, find, with_missed_goal, without_unfinished_goals},
-        findings::{Answer, Bound, Finding, Problem, Reason, Report, Slip, Subject, risks},
+        example::{
+            Discovery, Example, Found, Wanted, find, with_missed_goal, without_unfinished_goals,
+        },
+        findings::{Answer, Bound, Finding, Problem, Reason, Report, Subject, risks},
         model::{ModelProperty, PropertySet, World},
         scenario::harms_by_being_slow,
         search::Progress,
@@ -17,6 +19,7 @@ use crate::{
     run::run,
     time::Ms,
     timeline::{
+        Slip,
         ast::{Harm, Property},
         parse,
     },

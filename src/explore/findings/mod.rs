@@ -8,7 +8,6 @@ mod subject;
 
 pub use caveat::{Bound, Caveat};
 pub use problem::{Finding, Near, Problem};
-pub(crate) use report::Slip;
 pub use report::{Answer, OpenLine, Reason, Report, UnusedRead};
 pub use risk::Risks;
 pub(super) use risk::{goals_test_something, risks};

@@ -9,8 +9,8 @@ use crate::{
     explore::scenario::{FaultKind, Options},
     ids::{Cast, ClientId},
     timeline::{
-        Parsed,
-        ast::{Harm, Misspelling},
+        Slip,
+        ast::{Harm, NoEffectKind},
     },
     word::words,
 };
@@ -54,33 +54,24 @@ pub enum Reason {
     UnwrittenGoal,
     /// A name looks like a misspelling of another, and counts as a second client, row or task.
     MisspeltName,
+    /// A client is paused, crashed, cut off or given a wrong clock, and never acts.
+    IdleClient,
+    /// The simulator ignores one of the text's faults.
+    IgnoredFault,
     /// A value is written after a read that nothing uses, and it would go wrong if that value depended on the read: see
     /// [`Report::unused_read`].
     UnusedRead,
 }
 
-/// A slip in a text, which could be why nothing goes wrong.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum Slip {
-    Name(Misspelling),
-    /// A goal about a row that nobody writes, as the text has it.
-    Goal(String),
-}
-
 impl Slip {
-    /// The first slip of a timeline, or of a program's statements.
-    pub(crate) fn of(parsed: &Parsed) -> Option<Self> {
-        if let Some(misspelling) = &parsed.timeline.misspelling {
-            return Some(Self::Name(misspelling.clone()));
-        }
-        let goal = parsed.timeline.unwritten_goals().next()?;
-        Some(Self::Goal(goal.span.of(parsed.text()).to_owned()))
-    }
-
     pub(crate) fn reason(&self) -> Reason {
         match self {
             Self::Name(_) => Reason::MisspeltName,
             Self::Goal(_) => Reason::UnwrittenGoal,
+            Self::NoEffect(found) => match found.kind {
+                NoEffectKind::IdleClient => Reason::IdleClient,
+                NoEffectKind::IgnoredFault(_) => Reason::IgnoredFault,
+            },
         }
     }
 }

@@ -1,11 +1,10 @@
 //! A text as the explorer needs it: its scenario, and its own run.
 
-use super::report::Slip;
 use crate::{
     explore::scenario::{Scenario, of_program, of_timeline},
     program,
     run::{Run, run},
-    timeline::{Parsed, parse},
+    timeline::{Parsed, Slip, parse},
 };
 
 /// A text that is to be explored.

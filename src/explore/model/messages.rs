@@ -4,9 +4,7 @@ use super::{
     making::Making,
     moves::{Mishap, line_at_store},
 };
-use crate::{
-    sim::{Event, EventKind, Request, Task},
-};
+use crate::sim::{Event, EventKind, Request, Task};
 
 impl Making<'_, '_> {
     pub(super) fn happen(&mut self, place: usize, mishap: Option<Mishap>) -> Option<()> {
