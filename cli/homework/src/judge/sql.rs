@@ -21,11 +21,14 @@ impl SqlAssignment {
     /// Takes the instructor's text and what was read of it, or says why it's no exercise.
     pub fn new(
         text: String,
-        exercise: Box<Exercise>,
+        mut exercise: Box<Exercise>,
         settings: Settings,
         lang: Lang,
     ) -> Result<Self, String> {
-        let own = check(&exercise, None, settings).map_err(|mistake| mistake.on_one_line(lang))?;
+        let own = exercise
+            .excuse_misspelt_comments()
+            .and_then(|_| check(&exercise, None, settings))
+            .map_err(|mistake| mistake.on_one_line(lang))?;
         if own.limit.is_some()
             || own.doubt.as_ref().is_some_and(|doubt| doubt.kind == DoubtKind::NobodySucceeds)
         {

@@ -1,7 +1,9 @@
-//! The comments that mean something, apart from a worker's line.
+//! The comments that mean something, and their misspellings. `worker` reads a worker's line.
 
 use std::time::Duration;
+use strsim::osa_distance;
 
+pub(crate) const WORKER: &str = "worker";
 pub(crate) const RESULT: &str = "result";
 pub(crate) const NEVER: &str = "never";
 pub(crate) const NO_LOCK: &str = "no lock";
@@ -9,6 +11,10 @@ pub(crate) const ZERO_ROWS: &str = "0 rows is fine";
 pub(crate) const TAKES_LOCK: &str = "takes the lock";
 pub(crate) const ENDS_JOB: &str = "ends the job";
 const LONGEST_PAUSE: &str = "longest pause";
+
+/// Words that are one slip away from ours, and that a remark may well mean, as in `-- no clock`.
+const OTHER_WORDS: [&str; 9] =
+    ["block", "clock", "ever", "flock", "makes", "newer", "now", "sends", "worked"];
 
 /// The spellings of each unit of time, and its milliseconds.
 const UNITS: [(&[&str], u32); 5] = [
@@ -30,10 +36,43 @@ pub(crate) fn near_comment(comment: &str, candidates: &[&'static str]) -> Option
     candidates.iter().copied().find(|words| stems(words) == written)
 }
 
-fn stems(text: &str) -> String {
-    let text = text.to_lowercase();
+/// Whether at most one letter is added, missing or changed, or two are swapped.
+pub(crate) fn is_within_one_slip(written: &str, meant: &str) -> bool {
+    osa_distance(written, meant) <= 1
+}
+
+/// Whether a text is `meant` with one slip, which doesn't make another word or number of it.
+pub(crate) fn is_misspelling(text: &str, meant: &str) -> bool {
+    let written = words_of(text);
+    let says_something_else = written.iter().any(|word| {
+        OTHER_WORDS.contains(&word.as_str()) || word.parse().is_ok_and(|number: u64| number > 0)
+    });
+    if says_something_else || stems(text) == stems(meant) {
+        return false;
+    }
+    is_within_one_slip(&written.concat(), &words_of(meant).concat())
+        || is_within_one_slip(&stems(text), &stems(meant))
+}
+
+/// The special comment that this one misspells, among those that mean the same wherever they stand.
+pub(crate) fn misspelt_comment(comment: &str) -> Option<&'static str> {
+    let length_start = comment.find(|sign: char| sign.is_ascii_digit());
+    if length_start.is_some_and(|start| is_misspelling(&comment[..start], LONGEST_PAUSE)) {
+        return Some(LONGEST_PAUSE);
+    }
+    let mut candidates = [NO_LOCK, ZERO_ROWS, TAKES_LOCK, ENDS_JOB].into_iter();
+    candidates.find(|words| is_misspelling(comment, words))
+}
+
+/// In small letters.
+fn words_of(text: &str) -> Vec<String> {
     let words = text.split(|sign: char| !sign.is_alphanumeric());
-    let without_article = words.filter(|word| !["a", "the"].contains(word));
+    words.filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
+}
+
+fn stems(text: &str) -> String {
+    let words = words_of(text);
+    let without_article = words.iter().filter(|word| !["a", "the"].contains(&word.as_str()));
     without_article.map(|word| word.trim_end_matches('s')).collect()
 }
 

@@ -158,6 +158,21 @@ impl Exercise {
         Ok(exercise)
     }
 
+    /// Lets comments such as `-- wroker C` count as remarks, and returns their mistakes. Stored
+    /// homework and proofs may have them, and have to give the results that they gave.
+    ///
+    /// # Errors
+    /// The other mistakes that can be seen without SQLite.
+    pub fn excuse_misspelt_comments(&mut self) -> Result<Vec<Mistake>, Mistake> {
+        // Without enough workers, a misspelt line is why the file has never been readable.
+        let has_workers = !self.workers.is_empty();
+        let is_misspelt =
+            |own: &mut Mistake| has_workers && matches!(own.problem, Problem::MisspeltComment(_));
+        let misspelt = self.mistakes.extract_if(.., is_misspelt).collect();
+        Mistake::any(self.mistakes.clone())?;
+        Ok(misspelt)
+    }
+
     /// Adds other rows and workers for the same tables and script. A `-- result` or a `-- never` in
     /// `text` replaces the exercise's.
     ///

@@ -4,14 +4,13 @@
 //! remark may begin with the same word. What stands below the comment tells the two apart.
 
 use super::{
-    comment::{NEVER, RESULT, is_comment},
+    comment::{NEVER, RESULT, is_comment, is_misspelling, is_within_one_slip},
     lex::{Kind, Token},
     locks::is_lock_function,
     mistake::Problem,
     worker::workers,
 };
 use fencelab_sql_lexer::plain;
-use strsim::osa_distance;
 
 /// How a comment resembles a heading.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,6 +21,8 @@ enum Likeness {
     Misspelt,
     /// `-- never below zero` or `-- the stock is never negative`
     Sentence,
+    /// `-- nevr below zero`
+    MisspeltSentence,
 }
 
 /// A comment that resembles a heading.
@@ -69,18 +70,21 @@ impl Lookalike {
             if head.trim() == word {
                 return Some(Self { word, likeness: Likeness::Label });
             }
-            if matches!(words[..], [only] if osa_distance(only, word) <= 1) {
+            if matches!(words[..], [only] if is_within_one_slip(only, word)) {
                 return Some(Self { word, likeness: Likeness::Misspelt });
             }
         }
         // Chinese follows without a space.
         let first = words.first()?.split(|letter: char| !letter.is_ascii()).next();
-        let is_sentence = first == Some(NEVER) || words.contains(&NEVER);
-        is_sentence.then_some(Self { word: NEVER, likeness: Likeness::Sentence })
+        if first == Some(NEVER) || words.contains(&NEVER) {
+            return Some(Self { word: NEVER, likeness: Likeness::Sentence });
+        }
+        let is_misspelt = !text.starts_with("/*") && is_misspelling(first?, NEVER);
+        is_misspelt.then_some(Self { word: NEVER, likeness: Likeness::MisspeltSentence })
     }
 
     pub(super) fn is_sentence(self) -> bool {
-        self.likeness == Likeness::Sentence
+        matches!(self.likeness, Likeness::Sentence | Likeness::MisspeltSentence)
     }
 
     /// For a comment on a line of its own.
@@ -93,13 +97,19 @@ impl Lookalike {
             Likeness::Misspelt if is_never_above_query => near_miss,
             Likeness::Misspelt if below.is_query_next && below.ends_file() => near_miss,
             Likeness::Sentence if below.is_query_next && below.has_only_queries => near_miss,
-            Likeness::Label | Likeness::Misspelt | Likeness::Sentence => Meaning::Remark,
+            Likeness::MisspeltSentence if below.is_query_next && below.has_only_queries => {
+                Meaning::Mistake(Problem::MisspeltComment(self.word))
+            }
+            Likeness::Label
+            | Likeness::Misspelt
+            | Likeness::Sentence
+            | Likeness::MisspeltSentence => Meaning::Remark,
         }
     }
 
     /// For a comment that follows this statement on its line, as `-- takes the lock` does.
     pub(super) fn meaning_after(self, statement: &[Token], below: Below) -> Meaning {
-        let is_never = self.word == NEVER && self.likeness != Likeness::Sentence;
+        let is_never = self.word == NEVER && !self.is_sentence();
         let is_beside_query = below.is_query_next || could_judge(statement);
         if is_never && is_beside_query && below.ends_file() {
             return Meaning::Mistake(Problem::UnclearNever);

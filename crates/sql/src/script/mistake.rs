@@ -127,6 +127,8 @@ pub(crate) enum Problem {
     VaryingResult(String),
     /// A comment that is almost this one.
     NearComment(&'static str),
+    /// The same, but a stored exercise may have it as a remark, and has to keep its grades.
+    MisspeltComment(&'static str),
     /// No query stands below a `-- never`, or more of the script does.
     UnclearNever,
     /// A string that may be run calls this function of MySQL's named locks.
@@ -222,6 +224,7 @@ impl Mistake {
             | Problem::MissingJobEnd
             | Problem::VaryingResult(_)
             | Problem::NearComment(_)
+            | Problem::MisspeltComment(_)
             | Problem::UnclearNever
             | Problem::ScriptInFurtherData => "sql-format",
             Problem::UnknownColumn(_) | Problem::UnknownTable(_) => "sql-name",
@@ -335,7 +338,7 @@ impl Mistake {
             Problem::OwnStatement(message) => say!(lang,
                 zh: "没能读取或还原这些表：{message}",
                 en: "the tables couldn't be read or reset: {message}"),
-            Problem::NearComment(words) => say!(lang,
+            Problem::NearComment(words) | Problem::MisspeltComment(words) => say!(lang,
                 zh: "这条注释很像`-- {words}`，但不完全一样",
                 en: "this comment is almost `-- {words}`"),
             Problem::UnclearNever => say!(lang,

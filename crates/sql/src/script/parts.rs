@@ -3,8 +3,8 @@
 use super::{
     body::{defines_routine, is_complete, is_in_body},
     comment::{
-        ENDS_JOB, NEVER, NO_LOCK, RESULT, TAKES_LOCK, ZERO_ROWS, after_longest_pause, duration,
-        is_comment, near_comment,
+        ENDS_JOB, NEVER, NO_LOCK, RESULT, TAKES_LOCK, WORKER, ZERO_ROWS, after_longest_pause,
+        duration, is_comment, misspelt_comment, near_comment,
     },
     dump,
     heading::{Below, Lookalike, Meaning, below_each, is_bare_heading},
@@ -13,7 +13,7 @@ use super::{
     placeholder::suggest_names,
     statement::{Purpose, Statement},
     value::TOKEN,
-    worker::{Worker, workers},
+    worker::{Worker, is_misspelt_worker_line, workers},
 };
 use std::{mem::take, ops::RangeInclusive, time::Duration};
 
@@ -93,6 +93,8 @@ pub(crate) struct Parts {
     /// Of the statement that has no semicolon yet.
     open_tokens: Vec<Token>,
     open_marks: Vec<Mark>,
+    /// The comments that mean nothing, and that end the line on which they begin.
+    remarks: Vec<Token>,
 }
 
 impl Parts {
@@ -114,6 +116,7 @@ impl Parts {
         for (mut token, below) in tokens.into_iter().zip(all_below) {
             token.has_space_before |= follows_comment;
             follows_comment = token.kind == Kind::Comment;
+            parts.remarks.pop_if(|remark| remark.line == token.line);
             if token.is(";") && dialect.is_some() && is_in_body(&parts.open_tokens) {
                 parts.open_tokens.push(Token { kind: Kind::Verbatim, ..token });
             } else if token.is(";") || token.is_inner_semicolon() && is_complete(&parts.open_tokens)
@@ -147,8 +150,19 @@ impl Parts {
         {
             parts.comment_mistakes.push(Problem::UnclearNever.at(line));
         }
+        parts.find_misspelt_comments();
         parts.keep_lock_service();
         parts
+    }
+
+    /// This comes last, since a remark may be about a worker whose line stands below it.
+    fn find_misspelt_comments(&mut self) {
+        for remark in &self.remarks {
+            let meant = misspelt_comment(&remark.text)
+                .or_else(|| is_misspelt_worker_line(remark, &self.workers).then_some(WORKER));
+            let mistake = meant.map(|words| Problem::MisspeltComment(words).at(remark.line));
+            self.comment_mistakes.extend(mistake);
+        }
     }
 
     /// A script that uses the lock service's `:token` keeps that service, as stored scripts expect.
@@ -271,6 +285,8 @@ impl Parts {
                 Meaning::Mistake(problem) => self.comment_mistakes.push(problem.at(comment.line)),
                 Meaning::Remark => {}
             }
+        } else if !comment.text.contains('\n') {
+            self.remarks.push(comment.clone());
         }
     }
 
@@ -344,7 +360,10 @@ impl Parts {
         if self.has_faulty_worker {
             self.workers.clear();
         } else if !WORKERS.contains(&count) {
-            self.mistakes.push(Problem::WorkerCount(count).at(self.last_worker_line.max(1)));
+            let mut problems = self.comment_mistakes.iter().map(|mistake| &mistake.problem);
+            if !problems.any(|problem| *problem == Problem::MisspeltComment(WORKER)) {
+                self.mistakes.push(Problem::WorkerCount(count).at(self.last_worker_line.max(1)));
+            }
             self.workers.clear();
         }
         // The setup is one thing anyway.

@@ -12,7 +12,12 @@ use fencelab::text::with_unix_line_ends;
 #[must_use]
 pub fn without_unclear_comments(text: &str) -> (String, Vec<Mistake>) {
     let mut unclear = Exercise::read(text).mistakes;
-    unclear.retain(|own| matches!(own.problem, Problem::NearComment(_) | Problem::UnclearNever));
+    unclear.retain(|own| {
+        matches!(
+            own.problem,
+            Problem::NearComment(_) | Problem::MisspeltComment(_) | Problem::UnclearNever
+        )
+    });
     if unclear.is_empty() {
         return (text.to_owned(), unclear);
     }

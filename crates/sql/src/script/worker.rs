@@ -1,7 +1,10 @@
 //! Reads a `-- worker` line.
 
 use super::{
-    comment::{NEVER, NO_LOCK, RESULT, TAKES_LOCK, near_comment},
+    comment::{
+        NEVER, NO_LOCK, RESULT, TAKES_LOCK, WORKER, is_misspelling, is_within_one_slip,
+        near_comment,
+    },
     lex::{Dialect, Kind, Token, tokens, tokens_of_file},
     mistake::{Mistake, Problem},
     value::{Value, Values},
@@ -62,11 +65,11 @@ pub fn is_script(text: &str) -> bool {
     has_work && (has_special_comment || has_our_value || names >= 2)
 }
 
-/// Whether a comment's first word is "worker" or "workers".
+/// Whether a comment's first word is "worker" or "workers", even a misspelt one.
 fn is_about_workers(comment: &str) -> bool {
     let mut words = comment.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
     let first = words.find(|word| !word.is_empty()).unwrap_or_default().to_lowercase();
-    ["worker", "workers"].contains(&first.as_str())
+    [WORKER, "workers"].contains(&first.as_str()) || is_misspelling(&first, WORKER)
 }
 
 /// How many names a comment about workers lists, whether or not it can be read. A sentence lists none.
@@ -92,7 +95,7 @@ pub(crate) fn workers(
             && name.chars().all(|letter| letter.is_alphanumeric() || "_-".contains(letter))
     };
     let malformed = Problem::WorkerLine.at(comment.line);
-    if !keyword.eq_ignore_ascii_case("worker") {
+    if !keyword.eq_ignore_ascii_case(WORKER) {
         return Ok(None);
     }
     if !names.iter().all(is_name) {
@@ -119,6 +122,54 @@ pub(crate) fn workers(
             .map(|name| Worker { name: name.to_owned(), values: all.clone() })
             .collect(),
     ))
+}
+
+/// Whether a remark is meant as a worker's line, so that its statements would go to the wrong worker.
+///
+/// `-- wroker C` is. But `-- workers C, D` and `-- worker: C` begin as a sentence may, so they have to
+/// name a worker that isn't `known`, and either give it values or spell its name as no plain word.
+pub(crate) fn is_misspelt_worker_line(remark: &Token, known: &[Worker]) -> bool {
+    let is_commented_out = remark.text.trim_start().starts_with("-- ");
+    let (keyword, rest) = split_first_word(&remark.text);
+    let corrected = workers(&Token { text: format!("{WORKER} {rest}"), ..remark.clone() }, None);
+    let is_misspelt = is_misspelling(keyword, WORKER);
+    if is_commented_out || !(is_misspelt || is_within_one_slip(&keyword.to_lowercase(), WORKER)) {
+        return false;
+    }
+    if is_misspelt && corrected != Ok(None) {
+        return true;
+    }
+
+    let list = rest.split([':', '：', '(', '（']).next().unwrap_or_default();
+    let words = list.split(|sign: char| !sign.is_alphanumeric() && !"_-".contains(sign));
+    let names: Vec<_> =
+        words.filter(|word| word.contains(char::is_alphanumeric) && *word != "and").collect();
+    let has_new_name =
+        names.iter().any(|name| known.iter().all(|worker| !worker.name.eq_ignore_ascii_case(name)));
+    let has_values = corrected.iter().flatten().flatten().any(|worker| !worker.values.is_empty());
+    has_new_name && (has_values || names.into_iter().all(is_label))
+}
+
+/// The first word and what follows it, without the signs before either. A capital after a small letter
+/// begins a word, as in `workerC`.
+fn split_first_word(text: &str) -> (&str, &str) {
+    let is_sign = |sign: char| !sign.is_alphanumeric();
+    let text = text.trim_start_matches(is_sign);
+    let mut previous = ' ';
+    let end = text.find(|letter: char| {
+        let begins_word = previous.is_lowercase() && letter.is_uppercase();
+        previous = letter;
+        begins_word || !letter.is_ascii_alphabetic()
+    });
+    let (word, rest) = text.split_at(end.unwrap_or(text.len()));
+    (word, rest.trim_start_matches(is_sign))
+}
+
+/// `C`, `c`, `Reaper` or `w3`, unlike `compete` or `3`.
+fn is_label(name: &str) -> bool {
+    let stands_out =
+        name.len() == 1 || name.contains(|sign: char| sign.is_uppercase() || sign.is_numeric());
+    stands_out && name.starts_with(|first: char| first.is_ascii_alphabetic())
 }
 
 /// `id = 7`

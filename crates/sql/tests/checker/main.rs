@@ -9,6 +9,7 @@ mod hints;
 mod job_ends;
 mod limits;
 mod list;
+mod misspellings;
 mod mistakes;
 mod polling;
 mod random;

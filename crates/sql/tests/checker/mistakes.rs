@@ -168,7 +168,8 @@ fn what_follows_from_a_mistake_is_none() {
             "SELECT prize AS p FROM product; UPDATE product SET price = :p",
         ),
         ("price = 95", "price 95"),
-        ("-- worker", "-- werker"),
+        ("-- worker", "-- client"),
+        ("-- worker B", "-- werker B"),
         ("UPDATE", "BEGIN; ROLLBACK; UPDATE"),
     ] {
         assert_eq!(lines_and_codes(&PRICE.replace(old, new)).len(), 1, "{new}");

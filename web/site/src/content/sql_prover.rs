@@ -26,17 +26,18 @@ impl SqlProver for Scripts {
             ));
         };
         settings.short_pauses = proof.short_pauses;
-        let report = Exercise::parse(&proof.text)
-            .and_then(|exercise| {
-                fencelab_sql::check(&mut Sqlite::new()?, &exercise, None, settings)
-            })
+        let mut exercise = Exercise::read(&proof.text);
+        let misspelt = exercise.excuse_misspelt_comments().map_err(|mistake| flaw(&mistake))?;
+        let report = Sqlite::new()
+            .and_then(|mut sqlite| fencelab_sql::check(&mut sqlite, &exercise, None, settings))
             .map_err(|mistake| flaw(&mistake))?;
 
         let slip = report.hints.iter().find(|hint| is_slip(hint)).map(|hint| {
             let message = Words::of(|lang| wording::hint(hint, report.lock, lang));
             Flaw::untried(Spot::Line(hint.line().unwrap_or(1)), message)
         });
-        Ok(TriedScript { verdict: verdict(&report), slip })
+        let misspelt = misspelt.first().map(|own| Flaw::unproved(Spot::Line(own.line), told(own)));
+        Ok(TriedScript { verdict: verdict(&report), slip: misspelt.or(slip) })
     }
 
     fn has_same_promise(&self, with: &Proof, without: &Proof) -> bool {
@@ -44,11 +45,18 @@ impl SqlProver for Scripts {
     }
 
     fn check_work(&self, with: &Proof, without: &Proof) -> Result<(), Words> {
-        let scripts = Exercise::parse(&with.text).ok().zip(Exercise::parse(&without.text).ok());
+        let scripts = readable(&with.text).zip(readable(&without.text));
         scripts.and_then(|(fixed, unfixed)| compare_turns(&fixed, &unfixed)).unwrap_or_else(|| {
             Err(bilingual!(zh: "没法让这些worker轮流执行。", en: "These workers can't be run in turns."))
         })
     }
+}
+
+/// A proof's script. A misspelt comment gets its own flaw, and doesn't keep the script from being read.
+fn readable(text: &str) -> Option<Exercise> {
+    let mut exercise = Exercise::read(text);
+    exercise.excuse_misspelt_comments().ok()?;
+    Some(exercise)
 }
 
 /// A script's mistakes, each in its own line.
@@ -118,7 +126,7 @@ pub fn has_same_queries(one: &str, other: &str) -> bool {
     let texts = |queries: &[Statement]| -> Vec<String> {
         queries.iter().map(|query| query.with_values(&Values::new()).to_lowercase()).collect()
     };
-    let (Ok(one), Ok(other)) = (Exercise::parse(one), Exercise::parse(other)) else { return true };
+    let (Some(one), Some(other)) = (readable(one), readable(other)) else { return true };
     texts(&one.result) == texts(&other.result) && texts(&one.never) == texts(&other.never)
 }
 

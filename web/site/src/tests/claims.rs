@@ -42,6 +42,7 @@ fn lessons(name: &str, changes: &[(&str, &str)]) -> PathBuf {
         ("blind.sql", format!("{STOCK}-- result\nSELECT id FROM stock;\n")),
         ("counted.sql", STOCK.replace("UPDATE", "SELECT count(*) AS n FROM stock;\nUPDATE")),
         ("timeout.sql", STOCK.replace("-- never", "-- ends the job\n-- never")),
+        ("misspelt.sql", STOCK.replace("-- never", "-- wroker C\n-- never")),
         ("delete.tl", DELETE.to_owned()),
     ] {
         put(&folder.join("lessons/01-first").join(file), text);
@@ -92,6 +93,15 @@ fn a_mistake_in_a_claim_is_named() {
         let found = problems("mistake", &[(piece, by)]);
         assert!(found.contains(error), "{error}: {found}");
     }
+}
+
+#[test]
+fn a_proof_with_a_misspelt_comment_is_unproved_and_still_builds() {
+    let changes = [(PROOF, "proof = 'misspelt.sql'\n"), ("\"no\"", "\"yes\"")];
+    let folder = lessons("misspelt", &changes);
+    assert!(built(&folder)["en/01-first/quiz-check.json"].contains("late"));
+    let found = problems("misspelt", &changes);
+    assert!(found.contains("misspelt.sql:7: this comment is almost `-- worker`"), "{found}");
 }
 
 fn quiz_data(folder: &Path) -> Value {

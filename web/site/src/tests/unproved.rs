@@ -18,9 +18,14 @@ fn a_near_miss_of_a_special_comment_stays_a_remark_in_a_challenge_and_in_a_figur
     let script = "CREATE TABLE item (id int PRIMARY KEY, stock int);\nINSERT INTO item VALUES (7, 2);\n\
                   -- worker A, B: id = 7\nSELECT stock FROM item WHERE id = :id;\n\
                   UPDATE item SET stock = :stock - 1 WHERE id = :id;\n-- result\nSELECT stock FROM item;";
-    for ending in
-        [" -- nevr\nSELECT id FROM item;", "\n/* never */\nSELECT id FROM item;", "\n-- never"]
-    {
+    for (ending, meant) in [
+        (" -- nevr\nSELECT id FROM item;", "-- never"),
+        ("\n/* never */\nSELECT id FROM item;", "-- never"),
+        ("\n-- never", "-- never"),
+        ("\n-- wroker C", "-- worker"),
+        (" /* worker C */", "-- worker"),
+        (" -- taeks the lock", "-- takes the lock"),
+    ] {
         let folder = scratch("unclear-comment");
         let level = format!(
             "title = 't'\nstory = 's'\nmust = 'm'\nexplain = 'e'\nsql = '''\n{script}{ending}\n'''\n\
@@ -35,10 +40,7 @@ fn a_near_miss_of_a_special_comment_stays_a_remark_in_a_challenge_and_in_a_figur
         put(&folder.join("lessons/01-first/en.md"), "# Stock\n\n{{sql stock}}\n");
 
         let found = unproved(&folder);
-        assert!(
-            found.len() == 3 && found.iter().all(|said| said.contains("-- never")),
-            "{found:?}"
-        );
+        assert!(found.len() == 3 && found.iter().all(|said| said.contains(meant)), "{found:?}");
         assert!(built(&folder)["en/01-first/index.html"].contains("<fencelab-connections"));
     }
 }

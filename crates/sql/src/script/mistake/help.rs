@@ -1,6 +1,7 @@
 //! The way out of each mistake, in both languages. Following it must not lead to another mistake.
 
 use super::{CLOCK_FUNCTIONS, Mistake, Problem, Remedy, UNREPEATABLE_FUNCTIONS};
+use crate::script::comment::WORKER;
 use fencelab::{printable::visible, say, wording::Lang};
 
 impl Mistake {
@@ -70,7 +71,10 @@ impl Mistake {
             Problem::OwnStatement(_) => say!(lang,
                 zh: "建表时只保留脚本用得到的东西",
                 en: "keep only what the script needs in the setup"),
-            Problem::NearComment(words) => say!(lang,
+            Problem::MisspeltComment(WORKER) => say!(lang,
+                zh: "写`-- worker`，空一格再写名字，例如`-- worker A, B`或`-- worker C: id = 7`；如果只是普通注释，换个说法",
+                en: "write `-- worker` and then the names, as in `-- worker A, B` or `-- worker C: id = 7`. If it's only a remark, use other words"),
+            Problem::NearComment(words) | Problem::MisspeltComment(words) => say!(lang,
                 zh: "原样写`-- {words}`；如果只是普通注释，换个说法",
                 en: "write exactly `-- {words}` or, if it's only a remark, other words"),
             Problem::UnclearNever => say!(lang,
