@@ -11,7 +11,7 @@ use crate::{
 use annotate_snippets::{Group, Level, Origin};
 use fencelab::{printable::visible, say, wording::Lang};
 use fencelab_sql::{
-    EventKind, Exercise, Mistake, Report, Script, Settings, Sqlite, json,
+    EventKind, Exercise, Mistake, Report, Script, Settings, Sqlite, is_script, json,
     server::NoReport,
     wording::{self, Summary},
 };
@@ -40,7 +40,7 @@ pub fn is_sql(file: &Path, text: &str) -> bool {
         comment.trim_start().starts_with("worker ")
     };
     files::extension(file) == "sql"
-        || files::is_standard_input(file) && text.lines().any(is_worker_line)
+        || files::is_standard_input(file) && (text.lines().any(is_worker_line) || is_script(text))
 }
 
 /// Refuses an SQL script, for the commands that take none.
@@ -123,8 +123,9 @@ impl<'s> Checker<'s> {
             }
             Checked::Refusal(why) => err += Answer::failure(format!("fencelab: {why}\n")).err,
         }
-        if !as_json && self.server.is_none() && checked.needs_server() {
-            out += ask_a_server(file, lang).as_str();
+        if !as_json && let Some(offer) = self.offer_server(&checked, "explore", file, lang) {
+            out += "\n";
+            out += offer.text(lang);
         }
         Answer { out, err, status: self.status(&checked) }
     }
@@ -144,12 +145,37 @@ impl<'s> Checker<'s> {
             help: Some(mistake.help(lang)),
             ..Message::new(Severity::Error, mistake.message(lang)).at(file, mistake.line)
         };
+        let offer =
+            self.offer_server(&checked, "check", file, lang).map(|offer| offer.in_file(file));
         let says = match checked {
-            Checked::Mistake(mistake) => return (status, mistake.all().map(of_mistake).collect()),
+            // The offer comes first, since a server needs none of the rewrites that the mistakes ask for.
+            Checked::Mistake(mistake) => {
+                return (status, offer.into_iter().chain(mistake.all().map(of_mistake)).collect());
+            }
             Checked::Report(report) => wording::answer(&report, lang),
             Checked::Refusal(why) => why,
         };
-        (status, vec![Message::of_status(status, says).in_file(file)])
+        let answer = Message::of_status(status, says).in_file(file);
+        (status, [answer].into_iter().chain(offer).collect())
+    }
+
+    /// Names `--on` for this subcommand, if a server could settle what SQLite can't.
+    fn offer_server(
+        self,
+        checked: &Checked,
+        subcommand: &str,
+        file: &Path,
+        lang: Lang,
+    ) -> Option<Message> {
+        if self.server.is_some() || !checked.needs_server() {
+            return None;
+        }
+        let says = say!(lang,
+            zh: "加上`--on`，你自己的测试服务器可以原样执行这个脚本（MySQL和MariaDB写mysql://root@127.0.0.1:3306）。",
+            en: "With `--on`, your own test server runs this script as it is (for MySQL and MariaDB, mysql://root@127.0.0.1:3306).");
+        let name = if files::is_standard_input(file) { "-".to_owned() } else { files::name(file) };
+        let command = format!("fencelab {subcommand} {name} --on postgresql://localhost/postgres");
+        Some(Message { help: Some(command), ..Message::new(Severity::Info, says) })
     }
 
     fn status(self, checked: &Checked) -> u8 {
@@ -197,14 +223,6 @@ fn paragraphs(report: &Report, lang: Lang) -> Vec<String> {
         paragraphs.push(wording::rules_of(report, lang) + "\n");
     }
     paragraphs
-}
-
-fn ask_a_server(file: &Path, lang: Lang) -> String {
-    let name = if files::is_standard_input(file) { "-".to_owned() } else { files::name(file) };
-    let command = format!("fencelab explore {name} --on postgresql://localhost/postgres");
-    say!(lang,
-        zh: "\n也可以让你自己的测试服务器原样执行它（MySQL和MariaDB写mysql://root@127.0.0.1:3306）：\n  {command}\n",
-        en: "\nOr have your own test server run it as it is (for MySQL and MariaDB, mysql://root@127.0.0.1:3306):\n  {command}\n")
 }
 
 /// One of the [`EXAMPLES`], with its mistake.

@@ -1,6 +1,6 @@
 //! `explore`, `check` and `grade` with SQL scripts.
 
-use crate::support::{fencelab, folder};
+use crate::support::{fencelab, folder, folder_with};
 use serde_json::{Value, json};
 use std::fs;
 
@@ -420,6 +420,54 @@ fn the_challenges_catch_the_usual_slips() {
         let (_, out, err) = fencelab(&["grade", &challenge, &answer.display().to_string()], "");
         assert!(out.contains(&format!(",{result},")), "{script}\n{out}{err}");
     }
+}
+
+#[test]
+fn check_and_explore_name_the_server_that_a_script_needs() {
+    let queue = format!("{CASES}/../verdicts/queue.says.sql");
+    let without_key = "CREATE TABLE t (n int); INSERT INTO t VALUES (0);\n-- worker A, B\nUPDATE t SET n = n + 1;";
+    let unproved =
+        folder_with("needs-server", &[("t.sql", without_key)]).join("t.sql").display().to_string();
+    for (file, expected) in [(&queue, 2), (&unproved, 4)] {
+        for command in ["check", "explore"] {
+            for lang in ["en", "zh"] {
+                let (status, out, _) = fencelab(&[command, file, "--lang", lang], "");
+                assert_eq!(status, Some(expected), "{out}");
+                assert_eq!(
+                    out.matches(&format!("fencelab {command} {file} --on ")).count(),
+                    1,
+                    "{out}"
+                );
+            }
+        }
+    }
+
+    let (_, out, _) = fencelab(&["check", &queue, "--json"], "");
+    let first = &serde_json::from_str::<Value>(&out).expect("it's JSON")["messages"][0];
+    assert!(first["says"].as_str().is_some_and(|says| says.contains("`--on`")), "{out}");
+
+    let (_, out, _) = fencelab(&["check", "-"], &text("price.broken").replace("WHERE", "WHER"));
+    assert!(!out.contains("--on"), "a typo is wrong on a server, too: {out}");
+}
+
+#[test]
+fn a_misspelt_worker_fails_a_check_and_changes_no_grade() {
+    let one = fs::read_to_string(format!("{CASES}/../verdicts/misspelt-worker.refused.sql"))
+        .expect("it's a case");
+    let all = one.replace("worker", "wroker");
+    for script in [&one, &all] {
+        let files = folder_with("misspelt-worker", &[("stock.sql", script)]).display().to_string();
+        for (command, path) in [("check", &*files), ("check", "-"), ("explore", "-")] {
+            let (status, out, _) = fencelab(&[command, path, "--lang", "en"], script);
+            assert!(status == Some(2) && out.contains("almost `-- worker`"), "{out}");
+        }
+    }
+
+    let exercise = text("price.broken").replace("UPDATE", "-- wroker C\nUPDATE");
+    let files = folder_with("misspelt-exercise", &[("price.sql", &exercise)]).display().to_string();
+    let (_, out, err) =
+        fencelab(&["grade", &format!("{files}/price.sql"), &case("price-fence.safe")], "");
+    assert!(out.contains(",pass,"), "{out}{err}");
 }
 
 #[test]
