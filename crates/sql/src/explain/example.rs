@@ -5,8 +5,8 @@ use super::{
     clue::{Clue, clue},
     commits::separate_writes,
     damage::Damage,
-    ids::{IdFix, id_fix},
     place::Place,
+    result_fix::{ResultFix, leave_out},
 };
 use crate::{
     rule::{
@@ -43,7 +43,7 @@ pub struct Example {
     /// An order in which the result would be right, if the lock had been granted in it.
     pub other_order: Option<Vec<String>>,
     /// If only generated ids make the result wrong.
-    pub id_fix: Option<IdFix>,
+    pub id_fix: Option<ResultFix>,
     /// The first `GET_LOCK` that times out in a long pause, and lets its worker go on.
     pub lock_timeout: Option<Place>,
     /// This order ends with the right rows, and has lost no write on the way.
@@ -113,7 +113,9 @@ pub(crate) fn example(
         rule,
         right_order: right_order(engine, &right.turns),
         other_order: other_order(engine, judge, &trace, rule, &result),
-        id_fix: damage.as_ref().and_then(|_| id_fix(engine, &result, &right.result)),
+        id_fix: damage
+            .as_ref()
+            .and_then(|_| leave_out(engine, &engine.generated_columns(), &result, &right.result)),
         lock_timeout: trace.lock_timeout.map(|(worker, line)| Place {
             worker: engine.exercise().workers[worker].name.clone(),
             line,

@@ -1,13 +1,15 @@
 //! Finds what an author has to hear first: a comment that seems to be missing, or something that the
 //! rule allows and the author may not want. No hint changes a verdict by itself.
 
+mod attempts;
 mod old_holder;
 mod timeout;
 mod unused;
 
+pub(super) use attempts::counted_attempts;
 pub(super) use unused::{UnusedResult, unused_result};
 
-use super::{example::Example, place::Place};
+use super::{example::Example, place::Place, result_fix::ResultFix};
 use crate::{
     rule::{
         deadlines::Probe, engine::Engine, judge::Judge, lease::lease_of, plan::Query,
@@ -27,6 +29,15 @@ pub enum Hint {
         line: u32,
         /// One of its unused columns, if any has a name.
         column: Option<String>,
+    },
+    /// The result is wrong only in columns that seem to record attempts.
+    CountedAttempts {
+        /// The write that counts each attempt.
+        line: u32,
+        /// The counter, and then those that name the job's holder.
+        columns: Vec<String>,
+        /// How to leave them out.
+        fix: ResultFix,
     },
     /// The lock that this line takes has no deadline, although it compares a column by size.
     NeverExpires(u32),
@@ -81,6 +92,7 @@ impl Hint {
         match self {
             Self::AnyOrder | Self::AssumedService => None,
             Self::UnusedResult { line, .. }
+            | Self::CountedAttempts { line, .. }
             | Self::NeverExpires(line)
             | Self::UnmarkedGrant(line)
             | Self::HoldsAsGrant(line)

@@ -4,7 +4,7 @@ use super::{
     damage::DamageKind,
     doubt::{Doubt, DoubtKind},
     example::Example,
-    hint::{Hint, UnusedResult, hints, seeming_grants, unused_result},
+    hint::{Hint, UnusedResult, counted_attempts, hints, seeming_grants, unused_result},
     place::Place,
     turns::{Turns, turns},
 };
@@ -218,6 +218,7 @@ impl Report {
             {
                 damage.query_line = Some(engine.exercise().never[damage.query].line());
             }
+            self.hints.extend(counted_attempts(engine, judge, example, &self.varying_columns));
         } else if self.doubt.is_none()
             && self.answer != Answer::Broken
             && let Some(Lease { line, column, should_expire }) =

@@ -5,6 +5,9 @@ use super::lex::{Kind, Token, after, find, length_of_parentheses, orderings};
 /// Outside of parentheses, each of these ends an assignment's expression.
 const ASSIGNMENT_ENDS: [&str; 6] = [",", "FROM", "LIMIT", "ORDER", "RETURNING", "WHERE"];
 
+/// Outside of parentheses, each of these ends a `WHERE`.
+const CLAUSE_ENDS: [&str; 3] = ["LIMIT", "ORDER", "RETURNING"];
+
 /// Outside of parentheses, each of these stands between two conditions, or beside one.
 const CONDITION_ENDS: [&str; 15] = [
     ",",
@@ -36,6 +39,23 @@ impl Assignment<'_> {
     pub(crate) fn is_counter(&self) -> bool {
         let [name, sign, ..] = without_table(self.expression) else { return false };
         name.name().as_ref() == Some(&self.column) && sign.is_any(&["+", "-"])
+    }
+
+    /// `attempts = attempts + 1`, also as in `COALESCE(attempts, 0) + 1` or `:attempts + 1`.
+    pub(crate) fn adds_one(&self) -> bool {
+        let is_own = |token: &Token| {
+            token.name().as_ref() == Some(&self.column)
+                || token.kind == Kind::Value && token.text == self.column
+        };
+        let has_one = ["+ 1", "1 +"].iter().any(|words| find(self.expression, words).is_some());
+        let operators = self.expression.iter().filter(|token| token.is_any(&["+", "-", "*", "/"]));
+        self.expression.iter().any(is_own) && has_one && operators.count() == 1
+    }
+
+    /// The `me` of `owner = :me`.
+    pub(crate) fn value_name(&self) -> Option<&str> {
+        let [value] = self.expression else { return None };
+        (value.kind == Kind::Value).then_some(&value.text)
     }
 
     /// `state = 'running'`
@@ -162,10 +182,16 @@ pub(crate) fn aliases(tokens: &[Token], column: &str) -> Vec<String> {
     renamings.filter_map(|words| words[2].name()).collect()
 }
 
+/// What follows each `WHERE`, also in a subquery.
+pub(crate) fn where_clauses(tokens: &[Token]) -> impl Iterator<Item = &[Token]> {
+    let starts = (0..tokens.len()).filter_map(|place| after(&tokens[place..], "WHERE"));
+    starts.map(|clause| &clause[..length_until(clause, &CLAUSE_ENDS)])
+}
+
 /// The conditions that a statement's own `WHERE` joins with `AND`, so that each has to be true.
 pub(crate) fn required_conditions(tokens: &[Token]) -> Vec<&[Token]> {
     let clause = after(&tokens[length_until(tokens, &["WHERE"])..], "WHERE").unwrap_or_default();
-    conjuncts(&clause[..length_until(clause, &["LIMIT", "ORDER", "RETURNING"])])
+    conjuncts(&clause[..length_until(clause, &CLAUSE_ENDS)])
 }
 
 fn conjuncts(mut rest: &[Token]) -> Vec<&[Token]> {

@@ -1,6 +1,7 @@
 //! The checker's tests. The labelled cases run through the command (`cli/tests`) and on real servers (`tests/servers`).
 
 mod advice;
+mod attempts;
 mod causes;
 mod deadlocks;
 mod dialect;

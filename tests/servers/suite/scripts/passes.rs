@@ -44,6 +44,30 @@ fn postgresql_begins_with_the_query_that_leaves_out_generated_ids() {
 }
 
 #[test]
+fn postgresql_begins_with_the_queries_that_leave_out_a_counter_of_attempts() {
+    let database = Database::postgresql();
+    let queue = include_str!("../../../cases/verdicts/queue.says.sql");
+    let with_ledger = queue
+        .replace(
+            "INSERT INTO accounts",
+            "CREATE TABLE ledger (id serial, amount int);\nINSERT INTO accounts",
+        )
+        .replace("BEGIN;", "BEGIN;\nINSERT INTO ledger (amount) VALUES (:amount);");
+    let marked = queue.replace("AS amount;", "AS amount; -- takes the lock");
+    for text in [queue, &with_ledger, &marked] {
+        let first = wording::summary(&database.report(text), Lang::En).points.remove(0).says;
+        assert!(first.contains("adds 1 to `attempts`"), "{first}");
+        let queries = code_after(&first, "add the line `-- result`, and below it");
+        let cured = format!("{text}-- result\n{queries}");
+        database.assert_answer(&cured, Answer::Safe);
+
+        // The advice hides no double charge.
+        let says = database.says(&cured.replace(" AND attempts = :attempts", ""));
+        assert!(says.starts_with("It can go wrong") && !says.contains("false alarm"), "{says}");
+    }
+}
+
+#[test]
 fn postgresql_takes_no_other_tables_id_for_a_generated_one() {
     let says = Database::postgresql().says(
         "CREATE TABLE audit (id serial, step text);

@@ -8,8 +8,8 @@ use crate::{
         damage::{Damage, DamageKind, NamedCells},
         early_commit::EarlyCommit,
         example::Example,
-        ids::IdFix,
         place::Place,
+        result_fix::ResultFix,
         stale::{OldSnapshot, StaleRead},
     },
     script::file::Lock,
@@ -70,17 +70,22 @@ pub(super) fn verdict_and_reasons(
     (verdict, reasons)
 }
 
-fn only_ids(fix: &IdFix, lang: Lang) -> String {
-    let advice = match fix {
-        IdFix::AddQueries(queries) => {
+/// What to write. In English, it begins in mid-sentence.
+pub(super) fn result_fix(fix: &ResultFix, lang: Lang) -> String {
+    match fix {
+        ResultFix::AddQueries(queries) => {
             let queries = queries.join(" ");
-            say!(lang, zh: "加一行`-- result`，在它下面写`{queries}`", en: "add the line `-- result`, and below it `{queries}`")
+            say!(lang, zh: "加一行`-- result`，在它下面写`{queries}`。", en: "add the line `-- result`, and below it `{queries}`.")
         }
-        IdFix::RemoveColumns(names) => {
+        ResultFix::RemoveColumns(names) => {
             let names = names.join("`, `");
             say!(lang, zh: "把`{names}`从`-- result`里去掉。", en: "take `{names}` out of your `-- result`.")
         }
-    };
+    }
+}
+
+fn only_ids(fix: &ResultFix, lang: Lang) -> String {
+    let advice = result_fix(fix, lang);
     say!(lang,
         zh: "可能出错，但这里不同的只有自动生成的id。如果它们无关紧要，{advice}",
         en: "It can go wrong, but here only generated ids differ. If they don't matter, {advice}")

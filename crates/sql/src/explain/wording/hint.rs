@@ -1,5 +1,6 @@
 //! A hint in words.
 
+use super::cause::result_fix;
 use crate::{
     explain::{hint::Hint, place::Place},
     script::file::Lock,
@@ -13,6 +14,14 @@ pub fn hint(hint: &Hint, lock: Lock, lang: Lang) -> String {
         Hint::UnusedResult { line, column } => {
             let says = unused_result(*line, column.as_deref(), lang);
             say!(lang, zh: "注意：{says}", en: "Note that {says}")
+        }
+        Hint::CountedAttempts { line, columns, fix } => {
+            let counter = &columns[0];
+            let names = columns.join(&say!(lang, zh: "`和`", en: "` and `"));
+            let advice = result_fix(fix, lang);
+            say!(lang,
+                zh: "这可能是误报：第{line}行每尝试一次就把`{counter}`加1，没做完的那次也算。余额或已完成工作的计数必须留在检查里。如果`{names}`只用来记录尝试，{advice}",
+                en: "This may be a false alarm: line {line} adds 1 to `{counter}` for each attempt, even one that doesn't finish. A balance or a count of finished work has to stay in the check. But if you use `{names}` only to keep track of attempts, {advice}")
         }
         Hint::NeverExpires(line) => say!(lang,
             zh: "第{line}行的锁永不过期。持有者如果崩溃，别的客户端等再久也接不了手。",

@@ -56,10 +56,12 @@ pub fn summary(report: &Report, lang: Lang) -> Summary {
 fn bad_news(report: &Report, lang: Lang) -> Summary {
     let (verdict, reasons) = if let Some(example) = &report.example {
         // While a comment is missing, a clue would point to a line that may be right.
-        let lacks_comment = report
-            .hints
-            .iter()
-            .any(|hint| matches!(hint, Hint::UnmarkedGrant(_) | Hint::JobLeftUndone { .. }));
+        let lacks_comment = report.hints.iter().any(|hint| {
+            matches!(
+                hint,
+                Hint::UnmarkedGrant(_) | Hint::CountedAttempts { .. } | Hint::JobLeftUndone { .. }
+            )
+        });
         let clue = example.clue.as_ref().filter(|_| !lacks_comment);
         cause::verdict_and_reasons(example, clue, report.lock, lang)
     } else if let Some(found) = &report.stuck {

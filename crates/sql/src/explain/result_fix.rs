@@ -1,4 +1,4 @@
-//! Finds out whether a result is wrong only in its generated ids, and how to leave those out.
+//! Finds out whether a result is wrong only in some columns, such as generated ids, and how to leave those out.
 
 use crate::{
     rule::{
@@ -9,24 +9,28 @@ use crate::{
     script::{file::Exercise, value::Value},
 };
 
-/// How to make a result ignore the generated ids.
+/// How to make a result ignore some columns.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum IdFix {
+pub enum ResultFix {
     /// Put these queries below a `-- result`.
     AddQueries(Vec<String>),
     /// Take the columns with these names out of the script's own `-- result`.
     RemoveColumns(Vec<String>),
 }
 
-/// For a wrong result. `None` if more than its ids is wrong.
-pub(super) fn id_fix(engine: &dyn Engine, result: &[Rows], right: &[Rows]) -> Option<IdFix> {
+/// How to leave these columns out of a wrong result. `None` if the rest is wrong, too.
+pub(super) fn leave_out(
+    engine: &dyn Engine,
+    columns: &[ColumnName],
+    result: &[Rows],
+    right: &[Rows],
+) -> Option<ResultFix> {
     let tables = engine.table_names(result);
-    let generated = engine.generated_columns();
     let parts = result.iter().zip(&tables);
-    let ids: Vec<_> =
-        parts.map(|(part, table)| id_of(&generated, part, table.as_deref())).collect();
-    let rest = without_columns(result, &ids);
-    if !is_same(&rest, &without_columns(right, &ids)) {
+    let places: Vec<_> =
+        parts.map(|(part, table)| places_of(columns, part, table.as_deref())).collect();
+    let rest = without_columns(result, &places);
+    if !is_same(&rest, &without_columns(right, &places)) {
         return None;
     }
 
@@ -34,31 +38,37 @@ pub(super) fn id_fix(engine: &dyn Engine, result: &[Rows], right: &[Rows]) -> Op
     if exercise.result.is_empty() {
         let parts = rest.iter().zip(tables.iter().flatten());
         let queries = parts.filter_map(|(part, table)| query(exercise, table, part));
-        return Some(IdFix::AddQueries(queries.collect()));
+        return Some(ResultFix::AddQueries(queries.collect()));
     }
-    let parts = result.iter().zip(ids);
-    let mut names: Vec<_> =
-        parts.filter_map(|(part, id)| Some(part.columns[id?].clone())).collect();
+    let mut names = Vec::new();
+    for (part, places) in result.iter().zip(places) {
+        names.extend(places.into_iter().map(|place| part.columns[place].clone()));
+    }
     names.dedup();
-    Some(IdFix::RemoveColumns(names))
+    Some(ResultFix::RemoveColumns(names))
 }
 
-/// The place of the generated id in a part of the result. Alone, an id is all that the result cares about.
-fn id_of(generated: &[ColumnName], part: &Rows, table: Option<&str>) -> Option<usize> {
-    let is_in_table =
-        |id: &&ColumnName| table.is_none_or(|table| id.table.eq_ignore_ascii_case(table));
-    let mut ids = generated.iter().filter(is_in_table);
-    let place = ids.find_map(|id| part.place_of(&id.column.to_lowercase()));
-    place.filter(|_| part.columns.len() > 1)
+/// The places of these columns in a part of the result. If it has no others, they're all that it
+/// cares about, so they stay.
+fn places_of(columns: &[ColumnName], part: &Rows, table: Option<&str>) -> Vec<usize> {
+    let is_left_out = |name: &str| {
+        columns.iter().any(|own| {
+            own.column.eq_ignore_ascii_case(name)
+                && table.is_none_or(|table| own.table.eq_ignore_ascii_case(table))
+        })
+    };
+    let places: Vec<_> =
+        (0..part.columns.len()).filter(|place| is_left_out(&part.columns[*place])).collect();
+    if places.len() < part.columns.len() { places } else { Vec::new() }
 }
 
-fn without_columns(result: &[Rows], places: &[Option<usize>]) -> Vec<Rows> {
+fn without_columns(result: &[Rows], places: &[Vec<usize>]) -> Vec<Rows> {
     let mut parts = result.to_vec();
-    for (part, place) in parts.iter_mut().zip(places) {
-        if let Some(place) = place {
+    for (part, places) in parts.iter_mut().zip(places) {
+        for place in places.iter().rev() {
             part.remove_column(*place);
-            part.rows.sort();
         }
+        part.rows.sort();
     }
     parts
 }
