@@ -20,8 +20,8 @@ pub(crate) fn no_effect_message(kind: NoEffectKind, name: &str, lang: Lang) -> [
     match fault {
         IgnoredFault::LockRestart => [
             say!(lang,
-                zh: "“{name} restart”对这把锁不起作用：租约和计数器都原样保留",
-                en: "`{name} restart` does nothing to this lock: its lease and its counter stay as they are"),
+                zh: "“{name} restart”对这把锁不起作用，租约和计数器都原样保留",
+                en: "`{name} restart` does nothing to this lock, whose lease and counter stay as they are"),
             say!(lang,
                 zh: "锁服务重启后丢了内存里的数据，写“{name} restore”：它回到上一次“{name} snapshot”，没有快照就回到最初。只丢租约，写“{name} revoke”。只丢计数器，写“{name} reset”",
                 en: "for a server that loses its memory, write `{name} restore`, which goes back to the last `{name} snapshot`, or else to the start. To lose only the lease, write `{name} revoke`, and only the counter, `{name} reset`"),
