@@ -74,7 +74,9 @@ fn a_wrong_line_gets_one_error_and_a_fix_if_its_meaning_is_clear() {
     for start in [WORKERS, "lock L\n0s A acquire\n"] {
         for (line, code, fixed) in table {
             let text = format!("{start}{line}");
-            let [error] = &Document::parse(&text).diagnostics[..] else { panic!("{text}") };
+            let errors = Document::parse(&text).diagnostics;
+            assert_eq!(errors.len(), 1, "{text}");
+            let error = &errors[0];
             assert_eq!(error.code().as_text(), code, "{text}");
             assert_ne!(error.message(Lang::Zh), error.message(Lang::En));
             let repaired = error.fix.as_ref().map(|fix| fix.apply(&text));
@@ -100,11 +102,11 @@ fn a_misspelt_or_timed_allow_is_repaired() {
 fn the_keyword_and_the_harms_are_completed() {
     for (begun, word) in [("all", "allow"), ("allow dead", "deadlock")] {
         let text = format!("lock L\n{begun}");
-        let completion = timeline::complete(&text, text.len().try_into().unwrap());
+        let completion = timeline::complete(&text, text.len().try_into().expect("it's short"));
         assert_eq!(completion.expect(begun).words, [word]);
 
         let text = format!("{WORKERS}{begun}");
-        let completion = program::complete(&text, text.len().try_into().unwrap());
+        let completion = program::complete(&text, text.len().try_into().expect("it's short"));
         assert_eq!(completion.expect(begun).words, [word]);
     }
 }

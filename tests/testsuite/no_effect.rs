@@ -33,7 +33,8 @@ const FENCE: &str = "accepts token > seen";
 fn only_warning(text: &str) -> Diagnostic {
     let document = Document::parse(text);
     assert!(document.is_readable(), "{text}");
-    let [warning] = &document.diagnostics[..] else { panic!("{text}{:?}", document.diagnostics) };
+    assert_eq!(document.diagnostics.len(), 1, "{text}");
+    let warning = &document.diagnostics[0];
     assert_ne!(warning.help(Lang::Zh), warning.help(Lang::En));
     warning.clone()
 }

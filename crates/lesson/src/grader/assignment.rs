@@ -253,9 +253,10 @@ mod tests {
         let job = "lock L\nworker A, B:\n  acquire\n  work 50s\n  release\n";
         for (given, wanted) in [("", &[][..]), ("allow starved", &[Harm::Starved])] {
             let explorer = Explorer::new(Options::default());
-            let exercise = Assignment::new(&format!("{job}{given}"), &[], explorer, Lang::En);
+            let exercise = Assignment::new(&format!("{job}{given}"), &[], explorer, Lang::En)
+                .expect("it's an exercise");
             let answer = Document::parse(&format!("allow job-ran-twice\n{job}"));
-            let graded = exercise.unwrap().with_goals(&answer, Lang::En).unwrap();
+            let graded = exercise.with_goals(&answer, Lang::En).expect("the scene is kept");
 
             let allowed = &graded.parsed.timeline.allowed;
             assert_eq!(allowed.iter().map(|line| line.harm).collect::<Vec<_>>(), wanted);
