@@ -19,7 +19,7 @@ pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
             let names: Vec<&str> = problems.iter().map(|one| problem(*one, lang)).collect();
             let names = names.join(pick!(lang, zh: "、", en: ", "));
             let lines = allow_lines(&problems, lang);
-            say!(lang, zh: "文本允许的损害：{names}（{lines}）。", en: "The text allows this harm: {names} ({lines}).")
+            say!(lang, zh: "已允许：{names}（{lines}）。", en: "Allowed: {names} ({lines}).")
         }
         Caveat::GoalsHold(problems) => {
             let lines = allow_lines(problems, lang);

@@ -68,23 +68,25 @@ fn faults_max(report: &Report) -> u8 {
 }
 
 fn answer_with(report: &Report, states: Option<u32>, lang: Lang) -> String {
-    // A lock that stays held for ever is worse than the verdict sounds, so it's said first.
-    let (before, after): (Vec<&Caveat>, Vec<&Caveat>) = report
-        .caveats
-        .iter()
-        .filter(|caveat| !is_for_author(caveat))
-        .partition(|caveat| matches!(caveat, Caveat::StuckAfterCrash(_)));
-    let worded = |one: &Caveat| caveat(one, &report.cast, lang);
-
-    let mut sentences: Vec<String> = before.into_iter().map(worded).collect();
-    sentences.push(verdict_on(report, states, lang));
-    sentences.extend(after.into_iter().map(worded));
+    let mut before = Vec::new();
+    let mut sentences = vec![verdict_on(report, states, lang)];
+    let mut after = Vec::new();
+    for one in report.caveats.iter().filter(|caveat| !is_for_author(caveat)) {
+        let place = match one {
+            // A lock that stays held for ever is worse than the verdict sounds.
+            Caveat::StuckAfterCrash(_) => &mut before,
+            // What is said of the verdict mustn't seem to be about the allowed harm.
+            Caveat::Allowed(_) => &mut after,
+            _ => &mut sentences,
+        };
+        place.push(caveat(one, &report.cast, lang));
+    }
     if report.needs_long_pause {
         sentences.push(say!(lang,
             zh: "只有暂停或消息延迟超过租约时才会这样。",
             en: "That takes a pause or a slow message that outlasts a lease."));
     }
-    sentences.join(pick!(lang, zh: "", en: " "))
+    [before, sentences, after].concat().join(pick!(lang, zh: "", en: " "))
 }
 
 /// If the first example's job ran twice only by its name, one run after the other: what a name means.
@@ -205,7 +207,7 @@ fn safe(report: &Report, states: Option<u32>, lang: Lang) -> String {
     let faults = faults_max(report);
     let safe = in_every_order(&Options { faults, ..report.options }, states, only, lang);
     if report.goals.is_empty() && !report.allowed().is_empty() {
-        return say!(lang, zh: "{safe}：除了文本允许的，没有别的损害。", en: "{safe}: it does no harm besides what the text allows.");
+        return say!(lang, zh: "{safe}：除了已允许的，没有别的损害。", en: "{safe}: it does no harm besides what you allow.");
     }
     if report.goals.is_empty() && report.has_foreign_release() {
         return say!(lang, zh: "{safe}：不会丢写入，也不会重复执行。", en: "{safe}: nothing is lost or done twice.");

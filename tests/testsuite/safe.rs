@@ -82,7 +82,7 @@ fn harm_breaks_a_design_whose_goals_hold_until_a_line_allows_it() {
     let allowed = report(&format!("{HIDDEN_HARM}allow acknowledged-write-lost\n"));
     assert_eq!((allowed.answer, allowed.harm[0].problem), (Answer::Safe, LOST));
     assert!(sentence(&allowed).ends_with(
-        "`finally Total >= 1` holds. The text allows this harm: acknowledged write lost (`allow acknowledged-write-lost`)."
+        "`finally Total >= 1` holds. Allowed: acknowledged write lost (`allow acknowledged-write-lost`)."
     ));
 }
 
