@@ -69,7 +69,9 @@ pub fn parse(text: &str) -> Parsed {
         let scene = Parser::new(text).finish(pieces, &lines);
         return Parsed { diagnostics: vec![refusal], scene, program: None, depths: Vec::new() };
     }
-    let Read { parser, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
+    let Read { mut parser, scene_lines, teams, depths, mut findings } = read(text, &lines, None);
+    parser.workers =
+        teams.iter().flat_map(|team| &team.workers).map(|(_, client)| *client).collect();
     let scene = parser.finish(pieces, &lines);
     scene.diagnostics.iter().for_each(|it| findings.add(it.clone()));
     if teams.is_empty() && findings.errors == 0 {
@@ -178,7 +180,9 @@ fn compile(
             workers.push(Worker { name: name.to_owned(), code: code.clone(), client, ops });
         }
     }
-    for warning in pitfalls::unwritten_goals(&statements) {
+    for warning in
+        pitfalls::unwritten_goals(&statements).chain(pitfalls::lines_without_effect(&statements))
+    {
         findings.add(warning);
     }
     (findings.errors == 0).then_some(Program { scene, workers, statements })

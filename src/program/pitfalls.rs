@@ -42,7 +42,7 @@ pub fn timeline_pitfalls(parsed: &Parsed) -> Vec<Diagnostic> {
 }
 
 /// The warnings about clients that never act, and about faults that the simulator ignores.
-fn lines_without_effect(parsed: &Parsed) -> Vec<Diagnostic> {
+pub(super) fn lines_without_effect(parsed: &Parsed) -> Vec<Diagnostic> {
     let timeline = &parsed.timeline;
     let is_about_name =
         |warning: &&Diagnostic| matches!(warning.code(), Code::MisspeltName | Code::NameTaken);

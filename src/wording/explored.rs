@@ -68,7 +68,7 @@ pub(super) fn assumed(report: &Report, lang: Lang) -> Vec<&'static str> {
         },
         match clocks_agree {
             true if has_own_clocks => {
-                pick!(lang, zh: "时钟的快慢和跳变以文本为准", en: "Clocks run and jump only as the text says.")
+                pick!(lang, zh: "时钟的快慢和跳变以文本为准，任务、等待和续期间隔按真实时间算", en: "Clocks run and jump only as the text says. Jobs, waits and renewals go by the true time.")
             }
             true => pick!(lang, zh: "时钟一致", en: "Clocks agree."),
             false => pick!(lang, zh: "时钟可能不一致", en: "Clocks may disagree."),

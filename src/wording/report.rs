@@ -118,8 +118,8 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
         let line = unused.line + 1;
         let harm = problem(unused.problem, lang);
         return say!(lang,
-            zh: "不能证明安全：第{line}行读到的值没有用到。如果写入的值是用它算出来的，就给写入加上`from read`，那样可能出错：{harm}。如果不是，就删掉这次读取。",
-            en: "Not proved safe: nothing uses what is read on line {line}. If the written value is computed from it, end the write with `from read`, and it can go wrong: {harm}. If not, take out the read.");
+            zh: "不能证明安全：第{line}行读到的值没有用到。如果写入的值是用它算出来的，就可能出错（{harm}），请在写入后面写明`from read`。如果不是，就删掉这次读取。",
+            en: "Not proved safe: nothing uses what is read on line {line}. If your write is computed from that, it can go wrong ({harm}), so end the write with `from read`. If it isn't, take out the read.");
     }
     match (report.answer, report.broken.first()) {
         (_, Some(Finding { problem: Problem::Property(_), .. })) => {
@@ -132,10 +132,7 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
         (Answer::Safe, _) => {
             let safe = safe(report, states, lang);
             // Only a grader's answer, which keeps to its goals, can be safe with harm that nobody has allowed.
-            let mut harm = report.harm.clone();
-            harm.retain(|finding| {
-                !report.allowed().iter().any(|allowed| finding.problem == (*allowed).into())
-            });
+            let harm: Vec<Finding> = report.unallowed_harm().cloned().collect();
             match names(&harm, lang) {
                 harm if harm.is_empty() => safe,
                 harm => {
@@ -285,6 +282,14 @@ pub fn ruled_out(problem: Problem, report: &Report, lang: Lang) -> String {
             say!(lang, zh: "没有谁释放别人的锁。", en: "Nobody released another client's lock.")
         }
     }
+}
+
+/// The sentence that repeats a text's `allow` lines, if it has any.
+#[doc(hidden)]
+#[must_use]
+pub fn allowed(report: &Report, lang: Lang) -> Option<String> {
+    let allowed = report.caveats.iter().find(|caveat| matches!(caveat, Caveat::Allowed(_)))?;
+    Some(caveat(allowed, &report.cast, lang))
 }
 
 /// The names of these problems, as a list.

@@ -47,6 +47,10 @@ fn an_atomic_sum_leaves_no_read_behind() {
     let text = include_str!("../cases/remedies/lost-increment.tl");
     let (fixed, _) = offered(text, Options::default()).expect("there's one");
     assert!(!fixed.contains(" read\n"), "{fixed}");
+
+    let program = "store S = 0\nworker A, B:\n  read\n  write +1 from read\nfinally S = 2\n";
+    let (fixed, _) = offered(program, Options::default()).expect("there's one");
+    assert_eq!(fixed, "store S = 0\nworker A, B:\n  write +1\nfinally S = 2\n");
 }
 
 #[test]
@@ -95,4 +99,8 @@ fn a_job_with_a_watchdog_gets_the_raise_and_may_still_overlap() {
         offered(&allowing.replace(line, ""), Options::default()).expect("there's one");
     assert_eq!(fixed, format!("{}\n{line}", raised.replace(line, "")));
     assert!(sentence.starts_with(fix) && sentence.contains("adds the line"), "{sentence}");
+
+    let blind = allowing.replace(line, "").replace("+1 from read", "\"merged\"");
+    let (_, sentence) = offered(&blind, Options::default()).expect("there's one");
+    assert!(sentence.starts_with(fix), "{sentence}");
 }

@@ -146,6 +146,17 @@ fn a_value_that_is_set_after_an_unused_read_is_tried_both_ways() {
 }
 
 #[test]
+fn a_wrong_clock_of_a_client_that_is_no_worker_proves_nothing_and_costs_no_marks() {
+    let text =
+        "lock L\nclient web-1 rate 90%\nworker web-01, web-02:\n  acquire\n  work 40s while held\n";
+    assert_eq!(with_short_pauses(text).reason, Some(Reason::IdleClient));
+    assert_eq!(with_short_pauses(&text.replace("web-1 ", "web-01 ")).answer, Answer::Broken);
+
+    let grader = Explorer::new(Options { short_pauses: true, ..Options::default() }).for_exercise();
+    assert_eq!(report_by(grader, text).answer, Answer::Safe);
+}
+
+#[test]
 fn the_search_adds_no_jump_of_a_clock() {
     check_all(short::timeline(), (10, 20), |text| {
         let options = Options { short_pauses: true, states_max: 20_000, ..Options::default() };

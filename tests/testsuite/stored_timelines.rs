@@ -19,7 +19,7 @@ const STORED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stored");
 
 /// The programs that were recorded as safe because their goals hold. They keep that verdict as answers to an exercise, but
 /// do harm as designs.
-const HARMFUL_IN_SPITE_OF_GOALS: [&str; 0] = [];
+const HARMFUL_IN_SPITE_OF_GOALS: [&str; 2] = ["levels/charge/order-key", "levels/payout/fence"];
 
 fn stored(name: &str) -> String {
     fs::read_to_string(Path::new(STORED).join(name)).expect("it's there")

@@ -12,7 +12,7 @@ use fencelab::{
     program::Document,
     say,
     timeline::{Diagnostic, Slip, limits::DIAGNOSTICS_MAX},
-    verdict::Headline,
+    verdict::{Headline, Impact},
     wording::{self, Lang},
 };
 use fencelab_diagram::story::Story;
@@ -121,15 +121,18 @@ fn expects_nothing(document: &Document, check: &Check) -> bool {
     check.run.expectations.is_empty() && document.parsed.timeline.goals.is_empty()
 }
 
-/// A timeline that expects nothing passes even if it loses a write, so its line has to say what happened.
+/// A timeline passes even if it loses a write, unless it expects otherwise. So its line has to say what happened.
 fn sentence(document: &Document, check: &Check, lang: Lang) -> String {
-    let timeline = &document.parsed.timeline;
-    if document.is_program || check.answer != Answer::Safe || !expects_nothing(document, check) {
-        return check.sentence(lang);
+    let passed = check.sentence(lang);
+    let has_harm = check.run.outcome.impact() == Impact::Harm;
+    let says_too_little =
+        expects_nothing(document, check) || (has_harm && check.run.expectations.is_empty());
+    if document.is_program || !check.passed || !says_too_little {
+        return passed;
     }
     let headline = Headline::of(&document.parsed, &check.run);
-    let outcome = wording::headline(&headline, &timeline.cast, lang);
+    let outcome = wording::headline(&headline, &document.parsed.timeline.cast, lang);
     say!(lang,
-        zh: "没有写预期。这次运行的结果：{outcome}要试遍所有顺序，请用fencelab explore。",
-        en: "nothing is expected. In this run: {outcome} To try every order, use `fencelab explore`.")
+        zh: "{passed}。这次运行的结果：{outcome}要试遍所有顺序，请用fencelab explore。",
+        en: "{passed}. In this run: {outcome} To try every order, use `fencelab explore`.")
 }

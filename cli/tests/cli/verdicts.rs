@@ -118,6 +118,11 @@ fn grade_refuses_no_offered_fix_for_switching_the_lease_off() {
         let (_, json) = explored(&text);
         let Some(fix) = json["fix"]["text"].as_str() else { continue };
 
+        // `grade` refuses an exercise whose goals hold already.
+        if json["says"].as_str().is_some_and(|says| says.contains("The goals hold")) {
+            continue;
+        }
+
         put(&class, "fix.txt", fix);
         let rows = scores(&[&file.to_string_lossy(), &class.to_string_lossy()]);
         let [_, why] = &rows[0];

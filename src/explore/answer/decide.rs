@@ -3,7 +3,7 @@
 use super::{
     caveats::{advice_to_allow, caveats, caveats_of_safe},
     explorer::{Explorer, Scope},
-    gentlest::{Gentlest, gentlest},
+    gentlest::{Gentlest, find_gentlest},
     untested::{open_line, why_untested},
 };
 use crate::{
@@ -30,7 +30,7 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
     let Subject { scenario, own, run, .. } = subject;
     let mut world = explorer.world(subject);
     let evidence = Evidence::gather(subject, &mut world, explorer, progress);
-    let Evidence { decisive, ref found, ref first, .. } = evidence;
+    let Evidence { decisive, ref found, ref gentlest, .. } = evidence;
 
     let harm = evidence.harm_that_does_not_decide();
     let reason = evidence.holds().then(|| evidence.why_unproved(explorer, &harm)).flatten();
@@ -52,7 +52,7 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
         worst: (evidence.shown & decisive).iter().next().map(|worst| evidence.finding(worst)),
         harm,
         possible: evidence.findings(PropertySet::all() - PropertySet::harm() - decisive),
-        near: first.near.clone(),
+        near: gentlest.near.clone(),
         open: open.and_then(|open| open_line(&world, open)),
         unused_read: None,
         caveats: Vec::new(),
@@ -72,7 +72,7 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
         slip: subject.slip.clone().filter(|slip| reason == Some(slip.reason())),
     };
 
-    report.caveats = caveats(&report, &world, explorer.options, first.ignored_denial.clone());
+    report.caveats = caveats(&report, &world, explorer.options, gentlest.ignored_denial.clone());
     if explorer.scope == Scope::Design {
         let advice = advice_to_allow(&report, scenario, evidence.goals_hold());
         report.caveats.extend(advice);
@@ -94,10 +94,10 @@ struct Evidence<'e> {
     /// The properties whose violation makes the text broken.
     decisive: PropertySet,
     /// What the text's own run violates.
-    own: PropertySet,
+    own_violations: PropertySet,
     found: Found,
     /// The example that the answer begins with.
-    first: Gentlest,
+    gentlest: Gentlest,
     /// The properties for which there's an example.
     shown: PropertySet,
 }
@@ -109,38 +109,30 @@ impl<'e> Evidence<'e> {
         explorer: Explorer,
         progress: &mut Progress,
     ) -> Self {
-        let mut decisive = explorer.decisive(&subject.scenario);
-        // Of these two, it's enough to know that they happen.
+        let at_stake = explorer.decisive(&subject.scenario);
+        // Of these two, it's enough to know that they happen, unless a claim is about one.
         let without_example = [ModelProperty::LateWrite, ModelProperty::ForeignRelease];
-        let wanted = (PropertySet::all() - PropertySet::from_iter(without_example)) | decisive;
-        let own = violated_by_own_run(subject);
-        let found = find(world, Wanted { all: wanted, decisive, known: own }, progress);
-
-        let mut shown = own & wanted;
-        for discovery in &found.discoveries {
-            shown |= discovery.property;
-        }
-
-        // A missed goal is what the author has asked about, so the answer leads with that, and lists any harm apart.
-        if explorer.scope == Scope::Design && shown.contains(ModelProperty::GoalMissed) {
-            decisive = ModelProperty::GoalMissed.into();
-        }
+        let wanted = (PropertySet::all() - PropertySet::from_iter(without_example)) | at_stake;
+        let own_violations = violated_by_own_run(subject);
+        let found = find(
+            world,
+            Wanted { all: wanted, decisive: at_stake, known: own_violations },
+            progress,
+        );
+        let with_example = found.confirmed() | (own_violations & wanted);
 
         // An undecided property gets another chance here, since gentler assumptions leave fewer paths to try.
-        let mut first = Gentlest::default();
-        if (shown | found.undecided).intersects(decisive) {
+        let leading = goal_first(explorer, at_stake, with_example);
+        let mut gentlest = Gentlest::default();
+        if (with_example | found.undecided).intersects(leading) {
             let progress =
                 &mut |states: u32| progress(states.saturating_add(found.searched.states));
-            first = gentlest(world, &found.discoveries, decisive, progress);
+            gentlest = find_gentlest(world, &found.discoveries, leading, progress);
         }
-        shown |= first.property();
 
-        // What a timeline leaves open is no finding, and a lockout is a refusal that is listed once, as harm.
-        shown -= ModelProperty::Open;
-        if shown.contains(ModelProperty::LockedOut) {
-            shown -= ModelProperty::Verdict(Property::RightfulHolderRefused);
-        }
-        Self { subject, decisive, own, found, first, shown }
+        let shown = listed(with_example | gentlest.property());
+        let decisive = goal_first(explorer, at_stake, shown);
+        Self { subject, decisive, own_violations, found, gentlest, shown }
     }
 
     fn is_broken(&self) -> bool {
@@ -149,7 +141,7 @@ impl<'e> Evidence<'e> {
 
     /// Whether every order was tried, and each decisive property was either shown or ruled out.
     fn is_complete(&self) -> bool {
-        let undecided = self.found.undecided - self.first.property();
+        let undecided = self.found.undecided - self.gentlest.property();
         self.found.searched.complete
             && !undecided.intersects(self.decisive)
             && !self.subject.run.cut
@@ -191,14 +183,14 @@ impl<'e> Evidence<'e> {
 
     /// Whether the text is broken, but holds with short pauses.
     fn needs_long_pause(&self) -> bool {
-        // The text's own run is an example, too, and may do its harm in a way that the search didn't confirm.
-        let is_own_harm_slow =
-            !self.own.intersects(self.decisive) || harms_by_being_slow(&self.subject.run);
-        self.is_broken() && self.first.holds_with_short_pauses && is_own_harm_slow
+        // The text's own run is an example, too. It contradicts the search if it goes wrong without anybody being slow.
+        let own_run_agrees = !self.own_violations.intersects(self.decisive)
+            || harms_by_being_slow(&self.subject.run);
+        self.is_broken() && self.gentlest.holds_with_short_pauses && own_run_agrees
     }
 
     fn discovery(&self, property: ModelProperty) -> Option<&Discovery> {
-        let mut all = self.first.discovery.iter().chain(&self.found.discoveries);
+        let mut all = self.gentlest.discovery.iter().chain(&self.found.discoveries);
         all.find(|discovery| discovery.property == property)
     }
 
@@ -220,7 +212,7 @@ impl<'e> Evidence<'e> {
     /// The findings among these properties. The gentlest example comes first, and then the worst.
     fn findings(&self, properties: PropertySet) -> Vec<Finding> {
         let shown = self.shown & properties;
-        let first = shown & self.first.property();
+        let first = shown & self.gentlest.property();
         first.iter().chain((shown - first).iter()).map(|property| self.finding(property)).collect()
     }
 
@@ -244,7 +236,8 @@ impl<'e> Evidence<'e> {
         let scenario = &self.subject.scenario;
 
         // These would be listed if they had an example. A search that has stopped says already that it lists too little.
-        let mut unconfirmed = (self.found.unconfirmed & self.decisive) - self.first.property();
+        let mut unconfirmed =
+            (self.found.beyond_any_limit & self.decisive) - self.gentlest.property();
         if answer != Answer::Stopped {
             unconfirmed |= (self.found.undecided & PropertySet::harm()) - self.shown;
         }
@@ -259,6 +252,26 @@ impl<'e> Evidence<'e> {
         ];
         bounds.into_iter().filter_map(|(bound, applies)| applies.then_some(bound)).collect()
     }
+}
+
+/// What a broken design is broken by. A missed goal is what its author has asked about, so the answer then leads with that
+/// alone, and lists any harm apart.
+fn goal_first(explorer: Explorer, at_stake: PropertySet, violated: PropertySet) -> PropertySet {
+    if explorer.scope == Scope::Design && violated.contains(ModelProperty::GoalMissed) {
+        ModelProperty::GoalMissed.into()
+    } else {
+        at_stake
+    }
+}
+
+/// The violated properties that an answer lists. What a timeline leaves open is no finding, and a lockout is a refusal
+/// that is listed once, as harm.
+fn listed(violated: PropertySet) -> PropertySet {
+    let mut listed = violated - ModelProperty::Open;
+    if violated.contains(ModelProperty::LockedOut) {
+        listed -= ModelProperty::Verdict(Property::RightfulHolderRefused);
+    }
+    listed
 }
 
 /// What the text's own run violates for certain.

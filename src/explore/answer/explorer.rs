@@ -7,7 +7,7 @@ use crate::{
         model::{ModelProperty, PropertySet, Rules, World},
         scenario::{FaultKind, FaultKinds, Options, Reductions, Scenario, relax},
     },
-    timeline::Parsed,
+    timeline::{Parsed, Slip},
 };
 
 /// The explorer with its settings. Beyond [`Options`], those include the kinds of fault to try.
@@ -32,7 +32,7 @@ pub struct Explorer {
 /// What the explorer is asked about.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Scope {
-    /// Is this design safe? A missed goal or any harm says no.
+    /// Is this design safe? A missed goal says no, and so does any harm that the text doesn't allow.
     Design,
     /// Does this answer do what its exercise asks? The exercise's goals decide, and harm only if it has none.
     Exercise,
@@ -117,11 +117,13 @@ impl Explorer {
         if !scenario.timeline.goals.is_empty() {
             named |= ModelProperty::GoalMissed;
         }
+        // An exercise or a claim that names what it asks about is judged by that alone.
         if self.scope != Scope::Design && !named.is_empty() {
             return named;
         }
 
         let mut harm = PropertySet::harm() - PropertySet::allowed_by(&scenario.timeline);
+        // A timeline doesn't say that its clients would go on waiting, so that only keeps it from being proved safe.
         if !scenario.is_program {
             harm -= PropertySet::waiting();
         }
@@ -131,6 +133,11 @@ impl Explorer {
     /// A text, ready for a search by this explorer. `None` if it has errors.
     pub(super) fn subject(self, parsed: &Parsed) -> Option<Subject> {
         let mut subject = Subject::new(parsed)?;
+        // A line that tests nothing is the author's concern, and costs a student no marks.
+        if self.scope == Scope::Exercise {
+            subject.slip.take_if(|slip| matches!(slip, Slip::NoEffect(_)));
+        }
+
         let scenario = &mut subject.scenario;
         // A timeline's client couldn't react to a missing answer.
         if !scenario.is_program {

@@ -11,7 +11,7 @@ use crate::explore::{
     timed::Pace,
 };
 
-/// A search under gentler assumptions stops after this many states. The answer doesn't depend on it.
+/// A search under gentler assumptions stops after this many states. It can add an example, but never rules one out.
 const STATES_MAX: u32 = 50_000;
 
 #[derive(Default)]
@@ -20,7 +20,8 @@ pub(super) struct Gentlest {
     /// For a timeline: an order next to that discovery that works.
     pub(super) near: Option<Near>,
     pub(super) ignored_denial: Option<Caveat>,
-    /// With short pauses, every order was tried, and none violates a decisive property.
+    /// With short pauses, every order was tried, and none violates a decisive property or gets an answer that the text
+    /// leaves open.
     pub(super) holds_with_short_pauses: bool,
 }
 
@@ -32,7 +33,7 @@ impl Gentlest {
 }
 
 /// `discoveries` are all that a search of this world has made.
-pub(super) fn gentlest(
+pub(super) fn find_gentlest(
     world: &mut World,
     discoveries: &[Discovery],
     decisive: PropertySet,
@@ -40,10 +41,12 @@ pub(super) fn gentlest(
 ) -> Gentlest {
     let asked = world.rules.options;
 
-    // First no long pause and no fault, then a fault, and then a long pause. What was asked for comes last.
-    let short_pauses = Options { short_pauses: true, clocks_agree: true, ..asked };
-    let mut stages =
-        vec![Options { faults: 0, ..short_pauses }, short_pauses, Options { faults: 0, ..asked }];
+    let only_faults = Options { short_pauses: true, clocks_agree: true, ..asked };
+    let no_bad_luck = Options { faults: 0, ..only_faults };
+    let only_long_pauses = Options { faults: 0, ..asked };
+
+    // If no faults or no long pauses were asked for, some of these are the same. What was asked for comes last.
+    let mut stages = vec![no_bad_luck, only_faults, only_long_pauses];
     stages.retain(|options| *options != asked);
     stages.dedup();
 
@@ -53,14 +56,15 @@ pub(super) fn gentlest(
         let mut gentler = World::new(Rules { options: limited, ..world.rules });
         let wanted = Wanted { all: decisive | ModelProperty::Open, ..Wanted::only(decisive) };
         let found = find(&mut gentler, wanted, progress);
-        if options == short_pauses && asked.clocks_agree {
+        // If clocks may differ, this stage has also ruled out their jumps, so it says nothing about pauses alone.
+        if options == only_faults && asked.clocks_agree {
             holds_with_short_pauses = found.searched.complete
                 && found.discoveries.is_empty()
                 && found.undecided.is_empty();
         }
 
         // With short pauses, an example writes no pauses, so it couldn't show a long one as such.
-        let slowest = if options.lasts() { Pace::Brief } else { Pace::Any };
+        let slowest = if options.leases_outlast_pauses() { Pace::Brief } else { Pace::Any };
         if let Some(best) = best(&mut gentler, &found.discoveries, decisive, slowest) {
             return Gentlest { holds_with_short_pauses, ..explained(&mut gentler, best, asked) };
         }
@@ -78,7 +82,7 @@ fn best(
     decisive: PropertySet,
     slowest: Pace,
 ) -> Option<Discovery> {
-    // An example is easier to follow without the steps that can't matter.
+    // This reduction puts steps that can't matter into a path. It stays off, since the world is only used for examples now.
     world.rules.reductions.futile_first = false;
     let mut worst_first: Vec<&Discovery> =
         discoveries.iter().filter(|discovery| decisive.contains(discovery.property)).collect();

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     explore::{
-        findings::{Answer, Bound, Reason, Report, Subject, UnusedRead},
+        findings::{Answer, Bound, Finding, Reason, Report, Subject, UnusedRead},
         model::ModelProperty,
         scenario::{Options, scaled},
         search::{Progress, Search},
@@ -37,26 +37,40 @@ impl Explorer {
         progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
     ) -> Option<Report> {
         let report = self.report_as_written(parsed, progress)?;
-        let holds = report.answer == Answer::Safe || report.reason == Some(Reason::NoLateWrite);
-        if !holds || self.scope != Scope::Design {
-            return Some(report);
+        // Any other reason already tells the author what to repair first.
+        let may_hide_lost_update =
+            report.answer == Answer::Safe || report.reason == Some(Reason::NoLateWrite);
+        if may_hide_lost_update && self.scope == Scope::Design {
+            return Some(self.also_with_from_read(report, parsed, progress));
         }
+        Some(report)
+    }
 
-        // A design is safe only if it also holds with each `from read` that its author may have forgotten.
-        let Some(meant) = with_from_read(parsed) else { return Some(report) };
+    /// A design is safe only if it also holds with each `from read` that its author may have forgotten.
+    fn also_with_from_read(
+        self,
+        report: Report,
+        parsed: &Parsed,
+        progress: &mut Progress,
+    ) -> Report {
+        let Some(meant) = with_from_read(parsed) else { return report };
         let progress = &mut |states: u32| progress(states.saturating_add(report.states));
-        let other = self.report_as_written(&parse(&meant.text), progress)?;
-        if let Some(finding) = other.broken.first() {
-            let unused =
-                UnusedRead { line: meant.read_line, text: meant.text, problem: finding.problem };
-            return Some(Report {
-                answer: Answer::NothingToBreak,
-                reason: Some(Reason::UnusedRead),
-                unused_read: Some(unused),
-                ..report
-            });
+        // A write that can't take `from read` was meant as it's written.
+        let Some(other) = self.report_as_written(&parse(&meant.text), progress) else {
+            return report;
+        };
+
+        if let Some(Finding { problem, .. }) = other.broken.first() {
+            let unused_read =
+                Some(UnusedRead { line: meant.read_line, text: meant.text, problem: *problem });
+            let reason = Some(Reason::UnusedRead);
+            Report { answer: Answer::NothingToBreak, reason, unused_read, ..report }
+        } else if other.answer == Answer::Stopped {
+            let Report { answer, states, bounds, .. } = other;
+            Report { answer, reason: None, complete: false, states, bounds, ..report }
+        } else {
+            report
         }
-        Some(if other.answer == Answer::Stopped { other } else { report })
     }
 
     fn report_as_written(self, parsed: &Parsed, progress: &mut Progress) -> Option<Report> {

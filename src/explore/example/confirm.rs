@@ -121,7 +121,7 @@ fn first_confirmed(
     pace: Pace,
     is_right: &impl Fn(PropertySet) -> bool,
 ) -> Option<Example> {
-    let pausings: &[Pausing] = if path.world.rules.options.lasts() {
+    let pausings: &[Pausing] = if path.world.rules.options.leases_outlast_pauses() {
         &[Pausing::WhereNeeded]
     } else {
         &[Pausing::WhereNeeded, Pausing::WheneverIdle]

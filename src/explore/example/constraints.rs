@@ -38,7 +38,8 @@ impl Constraints {
         self.at_least(to, from, -max);
     }
 
-    /// The earliest times that satisfy every constraint. `None` if the constraints contradict each other.
+    /// The earliest times that satisfy every constraint. `None` if the constraints contradict each other, or
+    /// haven't settled after [`ROUNDS_MAX`] rounds.
     pub(super) fn solve(self) -> Option<Times> {
         let mut times = self.earliest;
 

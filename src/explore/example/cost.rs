@@ -1,5 +1,5 @@
-//! How much a move asks of an example's reader. Only the order of the costs means anything: an ordinary step is cheapest,
-//! an expiry costs more, a fault still more, and what looks impossible costs most.
+//! How much a move asks of an example's reader. A path costs the sum of its moves. An ordinary step costs 2 or 3, an
+//! expiry as much as several steps, a fault as much as two expiries, and what would puzzle a reader costs most.
 
 use crate::{
     explore::model::{Kind, Move, World},
@@ -52,7 +52,10 @@ impl Situation<'_> {
         let holder = self.world.actor(self.state, holder);
 
         // With short pauses, an example should first show the wait for another lock that uses this lease up.
-        if rules.options.lasts() && holder.wants(rules.scenario).is_some() && !holder.has_waited {
+        if rules.options.leases_outlast_pauses()
+            && holder.wants(rules.scenario).is_some()
+            && !holder.has_waited
+        {
             return 60;
         }
         // A watchdog that fails, or a job that is too long, says more than a pause just before or after the job.

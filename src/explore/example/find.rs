@@ -66,10 +66,18 @@ pub(crate) struct Found {
     pub(crate) ruled_out: PropertySet,
     /// The properties that have no example, and aren't ruled out.
     pub(crate) undecided: PropertySet,
-    /// The undecided properties for which a higher limit wouldn't help.
-    pub(crate) unconfirmed: PropertySet,
+    /// The undecided properties for which a higher limit on states wouldn't help.
+    pub(crate) beyond_any_limit: PropertySet,
 }
 
+impl Found {
+    /// The properties that have a discovery.
+    pub(crate) fn confirmed(&self) -> PropertySet {
+        self.discoveries.iter().map(|discovery| discovery.property).collect()
+    }
+}
+
+/// While it searches, the world tracks only the properties that still lack an example. Afterwards it tracks all again.
 pub(crate) fn find(world: &mut World, wanted: Wanted, progress: &mut Progress) -> Found {
     let mut examples = Examples::new(wanted.all, world);
     let untimed = Search { wanted: wanted.all, states_max: world.rules.options.states_max };
@@ -89,7 +97,7 @@ pub(crate) fn find(world: &mut World, wanted: Wanted, progress: &mut Progress) -
         searched,
         ruled_out: examples.ruled_out,
         undecided,
-        unconfirmed: undecided & examples.exhausted,
+        beyond_any_limit: undecided & examples.exhausted,
         discoveries: examples.discoveries,
     }
 }
@@ -153,6 +161,13 @@ impl Examples {
     }
 
     /// Confirms or rules out as many doubtful properties as is worth the time.
+    ///
+    /// | doubtful properties | search |
+    /// |---|---|
+    /// | those on which the answer depends | one for all, with full effort |
+    /// | all, if the answer depends on none | one for all, with slight effort |
+    /// | each harm that neither has finished | one of its own |
+    /// | each harm that is still neither confirmed nor ruled out | [`simplest_with_schedule`] |
     fn settle(
         &mut self,
         world: &mut World,

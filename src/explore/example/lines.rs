@@ -99,37 +99,55 @@ fn scene(schedule: &Schedule) -> String {
     scene
 }
 
-/// Adds a client's pauses, and moves the line that follows each pause into it.
+/// Adds a client's pauses, and moves the line that follows each pause into it:
+///
+/// ```text
+/// 1s   A pause 11s     becomes     1s  A pause 11s
+/// 12s  A write "a"                 2s  A write "a"
+/// ```
 ///
 /// A paused client does such a line when it wakes up, so the run stays the same. But now a reader can drag the pause's
-/// end, and the line follows.
+/// end, and the write follows.
 fn add_pauses(schedule: &Schedule, client: ClientId, pausing: Pausing, lines: &mut Vec<Line>) {
     let is_always_paused = pausing == Pausing::WheneverIdle;
-    // The time on the previous pause's line, and when that pause ends.
-    let mut previous: Option<(Ms, Ms)> = None;
+    let mut previous: Option<WrittenPause> = None;
 
     for pause in pauses(schedule, client, pausing) {
-        // A pause that follows another at once is written inside that one, like any other line.
-        let at = match previous {
-            Some((at, end)) if is_always_paused && end == pause.start => at,
+        // A pause that follows another at once is moved into that one, like any other line.
+        let written_at = match previous {
+            Some(previous) if is_always_paused && previous.end == pause.start => {
+                previous.written_at
+            }
             _ => pause.start,
         };
 
-        // A read without an answer stands between a partition and its end, which wouldn't wait for the client.
+        // A read whose answer gets lost is written as a partition, the read and a `heal`. Only the read would wait for the
+        // pause's end, and so miss the partition.
         let can_move = unanswered_read(schedule.path, pause.idle.until).is_none();
-        // A client that wakes up goes first. It mustn't overtake what the path has before it in that millisecond.
-        let is_first = schedule.times[pause.idle.until.previous()] < pause.end();
+        // A moved line runs before all others of its millisecond, so the path must have none there that comes earlier.
+        let wakes_before_others = schedule.times[pause.idle.until.previous()] < pause.end();
         if can_move && is_always_paused {
-            move_next_lines(lines, client, &pause, at);
-        } else if can_move && is_first {
-            let inside = at.plus(schedule.timing.spacing).min(pause.end());
-            move_next_lines(lines, client, &pause, inside);
+            move_next_lines(lines, client, &pause, written_at);
+        } else if can_move && wakes_before_others {
+            let just_after = written_at.plus(schedule.timing.spacing).min(pause.end());
+            move_next_lines(lines, client, &pause, just_after);
         }
-        previous = can_move.then_some((at, pause.end()));
+        previous = can_move.then_some(WrittenPause { written_at, end: pause.end() });
 
         let statement = Statement::Do(client, Action::Pause(given(pause.length)));
-        lines.push(Line { at, transition: pause.idle.after, content: statement.into() });
+        lines.push(Line {
+            at: written_at,
+            transition: pause.idle.after,
+            content: statement.into(),
+        });
     }
+}
+
+#[derive(Clone, Copy)]
+struct WrittenPause {
+    /// The time on the pause's line.
+    written_at: Ms,
+    end: Ms,
 }
 
 /// Gives another time to the lines that a client does when this pause ends.

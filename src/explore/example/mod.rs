@@ -3,13 +3,15 @@
 //! A path of the model has no times: "A acquires, the lease expires, B acquires, B writes, A writes". It becomes a
 //! timeline in five steps:
 //!
-//! 1. `path` replays it as transitions, each of which knows its events and the timer that it ends.
+//! 1. `Transition::all` replays it. Each transition of the `path` knows its events, and the timer that it ends.
 //! 2. `schedule` asks how far apart any two transitions have to be: the expiry comes 10 s after the grant. `timer_bounds`
 //!    adds what leases, jobs and waits require, and `constraints` finds the earliest times that satisfy it all.
 //! 3. `pauses` explains the waiting in that schedule: A has to be paused, or it would have written before the expiry.
 //! 4. `lines` writes the pauses and each transition's line, and `statements` gives each line its delays.
 //! 5. `confirm` has the simulator run that text. The text is an [`Example`] only if the run violates the same property.
 //!    `goals` then makes the text's goals fit the example.
+//!
+//! `confirm` drives these steps. If the simulator disagrees, it repeats them with the next choice that `timing` offers.
 //!
 //! Three searches choose the paths. `find` takes the shortest that makes an example, `simplest` the one that is easiest
 //! to follow by the measure of `cost`, and `near` one that differs from an example in one step, and works.

@@ -20,8 +20,9 @@ use std::cmp::Reverse;
 /// In a longer order, nobody would see the difference.
 const MOVES_MAX: usize = 40;
 
-/// The discovery is one of `world`. The options that were `asked` for
-/// may allow longer pauses than those of `world`, and an order that works can need them.
+/// The order that works and differs least from a discovery, which was made in `world`.
+///
+/// The options that were `asked` for may allow longer pauses than those of `world`, and an order that works can need them.
 pub(crate) fn near(world: &mut World, discovery: &Discovery, asked: Options) -> Option<Near> {
     if discovery.path.len() > MOVES_MAX {
         return None;

@@ -59,6 +59,7 @@ pub(super) fn pauses(schedule: &Schedule, client: ClientId, pausing: Pausing) ->
 
     for start in path.ids() {
         for event in &path[start].events {
+            // The model runs every step at time 0, so the time at which a job ends is its length.
             if let EventKind::JobStarted { client: worker, until: length, .. } = event.kind
                 && worker == client
             {
@@ -90,31 +91,19 @@ fn needs_running(transition: &Transition, client: ClientId) -> bool {
     acts || learns
 }
 
-/// The pause that explains why a client loses its lease, or its place in a queue, while it's idle.
+/// The pause that explains why a client loses its lease, or its place in a queue, while it's idle. If there's nothing to
+/// explain, the pause has no length.
 fn pause_in(schedule: &Schedule, client: ClientId, idle: Idle, pausing: Pausing) -> Pause {
     let Schedule { path, times, timing } = schedule;
     let scenario = path.scenario();
     let actor = path.actor_after(idle.after, client);
-    let pause = |start: Ms, end: Ms| Pause { idle, start, length: end.minus(start) };
     let expiry = unexplained_expiry(schedule, client, idle);
-    let is_always_paused = pausing == Pausing::WheneverIdle;
-
-    // A `wait` explains its own length, so the pause covers only the rest. But a worker that merely waits would see its
-    // lease end, and skip a job that it does `while held`.
-    let must_not_notice = is_always_paused && !scenario.scripts[actor.index].stops_with.is_empty();
-    if actor.sleeps
-        && !must_not_notice
-        && let Some(length) = actor.next_step(scenario).and_then(Step::wait)
-    {
-        let wait_end = times[idle.after].plus(length);
-        let expires_later = expiry.is_some_and(|expiry| wait_end < expiry);
-        return pause(wait_end, if expires_later { times[idle.until] } else { wait_end });
+    if let Some(wait) = visible_wait(actor, scenario, pausing) {
+        return pause_after_wait(schedule, idle, wait, expiry);
     }
 
-    let mut meanwhile = idle.after.next().up_to(idle.until);
-    let loses_place = meanwhile
-        .any(|id| matches!(path[id].ends, Some(Timer::Place(own, _)) if own == actor.index));
-    let is_paused_throughout = is_always_paused || loses_place;
+    let is_paused_throughout =
+        pausing == Pausing::WheneverIdle || loses_place_in_queue(schedule, client, idle);
 
     // A pause is easier to read if it begins a little after the line before it, provided that this changes nothing.
     let spaced_start = times[idle.after].plus(timing.spacing);
@@ -132,14 +121,39 @@ fn pause_in(schedule: &Schedule, client: ClientId, idle: Idle, pausing: Pausing)
     } else {
         start
     };
-    pause(start, end)
+    Pause { idle, start, length: end.minus(start) }
+}
+
+/// The length of the `wait` that a worker is in, if the example lets it stay awake for that.
+fn visible_wait(actor: &Actor, scenario: &Scenario, pausing: Pausing) -> Option<Ms> {
+    // A worker that is awake would see its lease end, and then skip a job that it does `while held`.
+    let has_job_while_held = !scenario.scripts[actor.index].stops_with.is_empty();
+    if !actor.sleeps || (pausing == Pausing::WheneverIdle && has_job_while_held) {
+        return None;
+    }
+    actor.next_step(scenario).and_then(Step::wait)
+}
+
+/// A `wait` explains its own length, so a pause is needed only if the lease expires after that.
+fn pause_after_wait(schedule: &Schedule, idle: Idle, wait: Ms, expiry: Option<Ms>) -> Pause {
+    let start = schedule.times[idle.after].plus(wait);
+    let expires_later = expiry.is_some_and(|expiry| start < expiry);
+    let length = if expires_later { schedule.times[idle.until].minus(start) } else { Ms::ZERO };
+    Pause { idle, start, length }
+}
+
+fn loses_place_in_queue(schedule: &Schedule, client: ClientId, idle: Idle) -> bool {
+    let mut meanwhile = idle.after.next().up_to(idle.until);
+    meanwhile.any(
+        |id| matches!(schedule.path[id].ends, Some(Timer::Place(own, _)) if own == client.index()),
+    )
 }
 
 /// When the client's lease expires during an idle stretch, if only a pause can account for that.
 fn unexplained_expiry(schedule: &Schedule, client: ClientId, idle: Idle) -> Option<Ms> {
     let path = schedule.path;
     // With short pauses, a lease expires only if jobs or waits have used it up.
-    if path.world.rules.options.lasts() {
+    if path.world.rules.options.leases_outlast_pauses() {
         return None;
     }
 

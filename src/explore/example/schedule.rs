@@ -12,6 +12,7 @@ use crate::{
         scenario::Step,
         timed::{Pace, Rank, Transition, is_anybody_due, is_due},
     },
+    ids::ClientId,
     sim::{EventKind, Task},
     time::Ms,
 };
@@ -73,7 +74,7 @@ fn distance_to_previous(path: Path, id: TransitionId, spacing: Ms) -> Ms {
         // A deadline has no line that would need room. Its timer decides when it comes.
         (_, Rank::Deadline) => tie_breaker,
         // A rival may take the lock at the very moment at which it expires.
-        (Rank::Deadline, Rank::Line) if first_client(previous) != transition.made.actor => Ms::ZERO,
+        (Rank::Deadline, Rank::Line) if is_by_rival(path, id) => Ms::ZERO,
         _ => tie_breaker.max(spacing),
     }
 }
@@ -88,9 +89,10 @@ fn delivers_message(transition: &Transition) -> bool {
     }
 }
 
-/// The client that the transition's first event is about, such as the holder whose lease expires.
-fn first_client(transition: &Transition) -> Option<usize> {
-    Some(transition.events.first()?.kind.client()?.index())
+/// Whether a transition is made by somebody other than the client whose deadline has just passed.
+fn is_by_rival(path: Path, id: TransitionId) -> bool {
+    let affected = path[id.previous()].events.first().and_then(|event| event.kind.client());
+    affected.map(ClientId::index) != path[id].made.actor
 }
 
 /// Whether the simulator would keep a transition behind the previous one if both had the same time.

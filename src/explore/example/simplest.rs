@@ -24,6 +24,7 @@ const TRIES_MAX: usize = 12;
 /// Which paths are dropped on the way. Each step down this list makes a move much slower.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pruning {
+    /// Only the untimed model moves, so the zone in each state stays the initial one.
     Nothing,
     /// The paths that don't fit the zones, which know only roughly when a watchdog has renewed.
     ByZones,
@@ -144,6 +145,7 @@ impl Dijkstra<'_, '_> {
             let Some(violated) = violated.filter(|_| successor != *state) else { continue };
             is_terminal &= self.timed.is_fault(choice);
 
+            // To prune, the move is made again, this time with its zone.
             if self.pruning != Pruning::Nothing {
                 successor.clone_from(state);
                 if self.timed.next_state(&mut successor, choice).is_none() {

@@ -71,7 +71,10 @@ struct TimerBounds<'b> {
 }
 
 impl TimerBounds<'_> {
-    /// Bounds a transition by a timer that is running. Returns a timer that starts over because of a watchdog.
+    /// Bounds a transition by a timer that is running.
+    ///
+    /// Where a watchdog renews that timer, another timer may start over, and that start is returned: the lease at the end
+    /// of the job, or the job if the lease expires all the same.
     fn bound(&mut self, id: TransitionId, running: RunningTimer) -> Option<Start> {
         let RunningTimer { timer, mut length } = running;
         if let (Timer::Gap(_), Some(gap)) = (timer, self.timing.gap) {

@@ -36,7 +36,7 @@ fn gaps(path: Path) -> Vec<Option<Ms>> {
     let mut gaps = vec![None];
     let is_check = |kind| matches!(kind, EventKind::WriteChecked { .. });
     let has_gap = path.transitions.iter().any(|transition| transition.has(is_check));
-    if !has_gap || path.world.rules.options.lasts() {
+    if !has_gap || path.world.rules.options.leases_outlast_pauses() {
         return gaps;
     }
 

@@ -179,6 +179,19 @@ impl Report {
         })
     }
 
+    /// Whether an `allow` line of the text accepts this problem.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn allows(&self, problem: Problem) -> bool {
+        self.allowed().iter().any(|harm| problem == Problem::from(*harm))
+    }
+
+    /// The entries of [`Self::harm`] that the text doesn't allow.
+    #[doc(hidden)]
+    pub fn unallowed_harm(&self) -> impl Iterator<Item = &Finding> {
+        self.harm.iter().filter(|finding| !self.allows(finding.problem))
+    }
+
     /// The harm of [`Caveat::Allowed`].
     pub(crate) fn allowed(&self) -> &[Harm] {
         let allowed = self.caveats.iter().find_map(|caveat| match caveat {

@@ -54,7 +54,7 @@ impl Making<'_, '_> {
                 leases.check_grant(Ms::ZERO, lock, Some(grant)).ok().map(|it| it.holder.index());
             let holder = self.parts.actors.iter().find(|actor| Some(actor.index) == holder);
 
-            if rules.options.lasts() {
+            if rules.options.leases_outlast_pauses() {
                 let lease = RunningLease { scenario: rules.scenario, lock, length };
                 if holder.is_some_and(|holder| lease.is_kept_by(holder, service)) {
                     return None;
@@ -102,7 +102,7 @@ impl Making<'_, '_> {
             EventKind::LockFault { lock, .. } => {
                 self.parts.service.as_mut()?.leased_at.remove(&lock);
             }
-            EventKind::JobStarted { client, .. } if options.lasts() => {
+            EventKind::JobStarted { client, .. } if options.leases_outlast_pauses() => {
                 let job = scenario.steps[event.line? as usize].job()?;
                 for lock in scenario.locks() {
                     let used = self.actor(client)?.worked.entry(lock).or_default();

@@ -189,7 +189,7 @@ impl Actor {
         self.worker.value = self.worker.value.filter(|_| needs(Need::Value));
         self.client.last_request = self.client.last_request.filter(|_| needs(Need::LastWrite));
         // A belief can still end: when the client sets its clock, or isn't paused as its lease expires.
-        let may_end = options.lasts() || scenario.scripts[self.index].has_faults;
+        let may_end = options.leases_outlast_pauses() || scenario.scripts[self.index].has_faults;
         self.client.machine.keep_only(
             |store, row| needs(Need::Row(store, row)),
             |lock| may_end || needs(Need::Grant(scenario.timeline.whole(lock))),

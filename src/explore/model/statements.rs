@@ -109,7 +109,8 @@ impl Making<'_, '_> {
         let scenario = self.rules.scenario;
         let step = &scenario.steps[step];
         let actor = &mut self.parts.actors[0];
-        let wanted = step.acquires().filter(|_| step.insists && self.rules.options.lasts());
+        let wanted =
+            step.acquires().filter(|_| step.insists && self.rules.options.leases_outlast_pauses());
         let (Some(wanted), Some(service)) = (wanted, &self.parts.service) else { return false };
         let leases = &service.part.leases;
         let holds = |lock| {
@@ -126,7 +127,7 @@ impl Making<'_, '_> {
     }
 
     fn use_leases(&mut self, length: Ms) {
-        if self.rules.options.lasts() {
+        if self.rules.options.leases_outlast_pauses() {
             for lock in self.rules.scenario.locks() {
                 let used = self.parts.actors[0].worked.entry(lock).or_default();
                 *used = used.plus(length);

@@ -204,7 +204,7 @@ impl<'s> World<'s> {
     fn touches_all_actors(&self, next: Move) -> bool {
         !self.rules.reductions.remember
             || next.touches_service && self.has_queue
-            || matches!(next.kind, Kind::Pass(..)) && self.rules.options.lasts()
+            || matches!(next.kind, Kind::Pass(..)) && self.rules.options.leases_outlast_pauses()
     }
 
     /// Makes a move on copies of the parts that it touches.

@@ -3,6 +3,7 @@
 use super::{claim, draft::Draft, fence, keys};
 use crate::{
     explore::{answer::unguarded_lines, scenario::Options},
+    program::{Condition, Op},
     store::Policy,
     time::Ms,
     timeline::{
@@ -162,13 +163,13 @@ fn watchdogs(draft: &Draft) -> Vec<Edit> {
     edits.collect()
 }
 
-/// A timeline also loses the reads that nothing uses any more, since the lab would warn of those. In a program, a condition
-/// may still need them.
+/// The reads that nothing uses any more go, too, since each would get a warning that suggests `from read` again.
 fn atomic_sums(draft: &Draft) -> Vec<Edit> {
     let sums = draft.writes().filter_map(|(line, write)| write.adds.then_some(line));
     let mut edits = without(draft, sums, &["from", "read"]);
-    let needs_reads = draft.scenario().is_program
-        || draft.writes().any(|(_, write)| write.from_read && !write.adds);
+    let needs_reads =
+        draft.scenario().scripts.iter().any(|script| tests_a_read(draft, &script.code))
+            || draft.writes().any(|(_, write)| write.from_read && !write.adds);
     if edits.is_empty() || needs_reads {
         return edits;
     }
@@ -181,6 +182,19 @@ fn atomic_sums(draft: &Draft) -> Vec<Edit> {
         }
     }
     edits
+}
+
+/// Whether one of a worker's conditions is about a read: about its value, or about its answer.
+fn tests_a_read(draft: &Draft, code: &[Op]) -> bool {
+    let is_read = |op: &Op| {
+        let action = op.statement().and_then(|step| draft.scenario().steps[step].action());
+        matches!(action, Some(Action::Read { .. }))
+    };
+    code.windows(2).any(|pair| match &pair[1] {
+        Op::Unless(Condition::Value(_) | Condition::Empty, _) => true,
+        Op::Unless(..) => is_read(&pair[0]),
+        _ => false,
+    })
 }
 
 fn lower_limits(draft: &Draft) -> Vec<Edit> {

@@ -24,7 +24,7 @@ pub struct Options {
 
 impl Options {
     /// Whether a lease lasts while its holder has something to do, or waits for an answer.
-    pub(crate) fn lasts(&self) -> bool {
+    pub(crate) fn leases_outlast_pauses(&self) -> bool {
         self.short_pauses && self.clocks_agree
     }
 

@@ -1,4 +1,4 @@
-//! The breadth-first search. Its counterexamples come shortest first.
+//! The breadth-first search. It checks states, and their actions, in the order of their distance from the initial state.
 
 use super::{
     enum_set::{EnumSet, Member},
@@ -77,7 +77,7 @@ impl<P: Member> Search<P> {
         self.run(model, progress, |_, violated, _| violated)
     }
 
-    /// The shortest path that violates one of the wanted properties, if the search finds any.
+    /// The shortest path to a state that violates one of the wanted properties, if the search finds any.
     pub fn shortest_path<M: Model<Property = P>>(self, model: &mut M) -> Option<Vec<M::Action>> {
         let mut shortest = None;
         self.run(model, &mut |_| ControlFlow::Continue(()), |_, _, path| {
@@ -154,6 +154,7 @@ where
             }
             can_go_on |= !self.model.is_fault(action);
 
+            // The search itself doesn't need these counts. They only add up to `Searched::orders`.
             if successor >= self.next_layer {
                 self.visited.add_paths(successor, path_count);
             } else {

@@ -6,6 +6,9 @@ use std::{
     ops::Index,
 };
 
+/// About how much memory a field of an interned value takes, with its share of allocations and of the table.
+const BYTES_PER_FIELD: usize = 14;
+
 /// A map whose keys are numbers. Its order never matters.
 pub(crate) type NumberMap<K, V> = HashMap<K, V, BuildHasherDefault<Mix>>;
 
@@ -74,7 +77,7 @@ impl<T: Eq + Hash> Interned<T> {
         self.numbers.insert_unique(mix.finish(), (mix.finish(), number), |it| it.0);
         self.values.push(value);
         // The hash has visited every field, however deep.
-        self.bytes += size_of::<T>() + 14 * mix.count;
+        self.bytes += size_of::<T>() + BYTES_PER_FIELD * mix.count;
         number
     }
 }

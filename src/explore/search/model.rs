@@ -24,10 +24,10 @@ pub trait Model {
         action: Self::Action,
     ) -> Option<EnumSet<Self::Property>>;
 
-    /// Whether the action is a fault. A fault needn't happen, so a state in which only faults are enabled is terminal.
+    /// Whether the action is a fault. A fault needn't happen, so a run may end although one is enabled.
     fn is_fault(&self, action: Self::Action) -> bool;
 
-    /// Whether a run can end in this state, in which only faults are enabled.
+    /// Whether a state in which only faults are enabled is terminal. If not, no real run gets there.
     fn can_end(&mut self, _state: &[u32]) -> bool {
         true
     }

@@ -21,7 +21,7 @@ impl Pace {
     /// The paces to try in this world, up to this one.
     pub(crate) fn and_stricter(self, world: &World) -> impl Iterator<Item = Self> + use<> {
         // Otherwise, an example needs pauses for its leases to expire.
-        let has_short_pauses = world.rules.options.lasts();
+        let has_short_pauses = world.rules.options.leases_outlast_pauses();
         let all = [Self::Steady, Self::Brief, Self::Any].into_iter();
         all.filter(move |pace| *pace <= self && (has_short_pauses || *pace == Self::Any))
     }

@@ -19,9 +19,13 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// The lines without an effect, in text order.
-pub(super) fn find_no_effect(timeline: &Timeline, names: &Lookalikes) -> Vec<NoEffect> {
-    let mut found = idle_clients(timeline, names);
+/// The lines without an effect, in text order. A program's `workers` act although the timeline has no lines for them.
+pub(super) fn find_no_effect(
+    timeline: &Timeline,
+    names: &Lookalikes,
+    workers: &[ClientId],
+) -> Vec<NoEffect> {
+    let mut found = idle_clients(timeline, names, workers);
     found.extend(ignored_faults(timeline));
     found.sort_by_key(|no_effect| no_effect.line);
     found.truncate(DIAGNOSTICS_MAX);
@@ -29,10 +33,11 @@ pub(super) fn find_no_effect(timeline: &Timeline, names: &Lookalikes) -> Vec<NoE
 }
 
 /// For each client that has trouble and never acts: its first trouble, or else the line that sets its clock.
-fn idle_clients(timeline: &Timeline, names: &Lookalikes) -> Vec<NoEffect> {
+fn idle_clients(timeline: &Timeline, names: &Lookalikes, workers: &[ClientId]) -> Vec<NoEffect> {
     let acting_lines = timeline.lines.iter().filter(|line| acts(line));
-    let actors: BTreeSet<ClientId> =
+    let mut actors: BTreeSet<ClientId> =
         acting_lines.filter_map(|line| line.statement.subject()).collect();
+    actors.extend(workers);
     // Until somebody acts, the story has only begun, and there's no accident to miss.
     if actors.is_empty() {
         return Vec::new();

@@ -17,6 +17,7 @@ use super::{
     warnings::{out_of_order, unused_lock},
 };
 use crate::{
+    ids::ClientId,
     time::Ms,
     timeline::{
         ast::{Allowance, Expect, Goal, Line, Timeline, figure::Figure, settle_crashes},
@@ -52,6 +53,8 @@ pub(crate) struct Parser<'t> {
     expects: Vec<Expect>,
     goals: Vec<Goal>,
     allowed: Vec<Allowance>,
+    /// For a program, the clients that its `worker` lines name.
+    pub(crate) workers: Vec<ClientId>,
     figure: Figure,
     diagnostics: Vec<Diagnostic>,
 }
@@ -66,6 +69,7 @@ impl<'t> Parser<'t> {
             expects: Vec::new(),
             goals: Vec::new(),
             allowed: Vec::new(),
+            workers: Vec::new(),
             figure: Figure::default(),
             diagnostics: Vec::new(),
         }
@@ -209,7 +213,7 @@ impl<'t> Parser<'t> {
             no_effect: Vec::new(),
         };
         settle_crashes(&mut timeline);
-        timeline.no_effect = find_no_effect(&timeline, &self.names.lookalikes);
+        timeline.no_effect = find_no_effect(&timeline, &self.names.lookalikes, &self.workers);
 
         let mut respelled = Vec::new();
         for line in lines {

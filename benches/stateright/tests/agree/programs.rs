@@ -14,17 +14,18 @@ type Names = BTreeSet<&'static str>;
 /// What makes the program broken, once both agree on that and on any other harm.
 fn agreed(text: &str, faults: u8, only_clients_fail: bool) -> Names {
     let mut model: Program = text.parse().expect("the model knows these statements");
-    let has_goals = !model.judges_harm;
     (model.faults, model.only_clients_fail, model.judges_harm) = (faults, only_clients_fail, true);
     let found = model.checker().spawn_bfs().join().discoveries().into_keys();
-    let (mut broken, harm): (Names, Names) = found.partition(|it| GOALS.contains(it) == has_goals);
+    let (goals, harm): (Names, Names) = found.partition(|it| GOALS.contains(it));
+    let misses_goal = !goals.is_empty();
+    let (mut broken, harm) = if misses_goal { (goals, harm) } else { (harm, Names::new()) };
 
     let ours = explored(text, Options { faults, only_clients_fail, ..Options::default() });
     let unbroken = if has_unwritten_goal(text) { Answer::NothingToBreak } else { Answer::Safe };
     let answer = if broken.is_empty() { unbroken } else { Answer::Broken };
     // Fencelab names only one of the goals that can be missed.
     let named = names(&ours.broken);
-    if has_goals && !named.is_disjoint(&broken) {
+    if misses_goal && !named.is_disjoint(&broken) {
         broken.retain(|goal| named.contains(goal));
     }
     assert_eq!(

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 /// Lines that begin so are meant as code, even if they have an error.
 const SCENE_WORDS: [&str; 3] = ["lock", "store", "worker"];
 /// So are these, but they're no answer by themselves.
-const OTHER_WORDS: [&str; 5] = ["allow", "always", "client", "expect", "finally"];
+const OTHER_WORDS: [&str; 4] = ["always", "client", "expect", "finally"];
 /// These begin a remark that isn't one of our comments: `read  <-- look here`.
 const REMARK_SIGNS: [&str; 5] = ["<-", "←", "--", "/*", "（"];
 
@@ -203,7 +203,10 @@ fn split_comment(line: &str) -> (&str, &str) {
 
 fn begins_code(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
-    SCENE_WORDS.contains(&word) || OTHER_WORDS.contains(&word)
+    // "allow me to explain" is prose, so only a whole `allow` line counts.
+    let is_allow_line =
+        word == "allow" && !Document::parse(line).parsed.timeline.allowed.is_empty();
+    SCENE_WORDS.contains(&word) || OTHER_WORDS.contains(&word) || is_allow_line
 }
 
 /// "always check in the store." isn't.

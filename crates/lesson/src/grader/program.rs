@@ -82,7 +82,7 @@ pub fn grade(
         _ => false,
     };
     let answer = wording::report::answer(&report, lang);
-    match (report.answer, report.harm.iter().find(|it| spoils(it.problem))) {
+    match (report.answer, report.unallowed_harm().find(|it| spoils(it.problem))) {
         (Answer::Broken, _) => Err(answer),
         (_, Some(harm)) => {
             let what = wording::report::finding(harm, lang);

@@ -77,14 +77,18 @@ impl Trial {
             sentences.join(pick!(lang, zh: "", en: " "))
         });
         let states = report.states;
-        if report.options.short_pauses {
+        let holds = if report.options.short_pauses {
             bilingual!(
                 zh: "{zh}只要暂停不超过租约，全部{states}个状态都是如此。",
                 en: "{en} That holds in all {states} states, if no pause outlasts a lease.",
             )
         } else {
             bilingual!(zh: "{zh}全部{states}个状态都是如此。", en: "{en} That holds in all {states} states.")
-        }
+        };
+        Words::of(|lang| match wording::report::allowed(report, lang) {
+            Some(allowed) => [holds.in_lang(lang), &allowed].join(pick!(lang, zh: "", en: " ")),
+            None => holds.to_lang(lang),
+        })
     }
 
     /// What makes the text broken.
@@ -96,7 +100,11 @@ impl Trial {
         match (self.stake, problem) {
             (_, Problem::Goal(_)) | (Stake::ForeignRelease, Problem::ForeignRelease) => true,
             (Stake::Property(denied), Problem::Property(property)) => denied == property,
-            (Stake::Goals, _) => self.report.goals.is_empty() && HARMS.contains(&problem),
+            (Stake::Goals, _) => {
+                self.report.goals.is_empty()
+                    && HARMS.contains(&problem)
+                    && !self.report.allows(problem)
+            }
             _ => false,
         }
     }
@@ -198,7 +206,7 @@ impl Trial {
     }
 
     fn flaw_of_claim(&self, ruled_out: &[Problem]) -> Option<Flaw> {
-        if let Some(harm) = self.report.harm.first() {
+        if let Some(harm) = self.report.unallowed_harm().next() {
             let Words { zh, en } = Words::of(|lang| wording::report::finding(harm, lang));
             let message = bilingual!(
                 zh: "目标或`property`成立，可这段证明会出别的问题：请把同事说的话写全，或者删掉和它无关的步骤。{zh}",
@@ -238,7 +246,8 @@ impl Trial {
     fn flaw_of_fix(&self, unfixed: &Self) -> Option<Flaw> {
         let known = unfixed.report.broken.iter().chain(&unfixed.report.harm);
         let known: Vec<_> = known.map(|finding| finding.problem).collect();
-        if let Some(harm) = self.report.harm.iter().find(|harm| !known.contains(&harm.problem)) {
+        if let Some(harm) = self.report.unallowed_harm().find(|harm| !known.contains(&harm.problem))
+        {
             let Words { zh, en } = Words::of(|lang| wording::report::finding(harm, lang));
             let message = bilingual!(
                 zh: "改法兑现了承诺，却带来了原来没有的问题。{zh}",
