@@ -99,7 +99,7 @@ fn a_client_that_acts_or_has_no_trouble_is_not_idle() {
         &fenced("", FENCE, "C pause 1s\nC read"),
         &fenced("", FENCE, "C pause 1s\nC resumes -> storage rejects"),
         "lock L\nA pause 30s",
-        "lock L\nclient C rate 50%\nworker A:\n  acquire",
+        "lock L\nclient A rate 50%\nworker A:\n  acquire",
     ] {
         assert_eq!(Document::parse(text).diagnostics, [], "{text}");
     }

@@ -10,7 +10,7 @@ export type Example = {
 export type ExploreAnswer = "broken" | "safe" | "stopped" | "nothing-to-break";
 
 /** Why a text in which nothing goes wrong isn't called safe. */
-export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | "fence-lost" | "unwritten-goal" | "misspelt-name" | "idle-client" | "ignored-fault";
+export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | "fence-lost" | "unwritten-goal" | "misspelt-name" | "idle-client" | "ignored-fault" | "unused-read";
 
 /** What came of trying every order. */
 export type Explored = {
@@ -20,11 +20,11 @@ export type Explored = {
     /** The number of orders that were tried. `Number.MAX_SAFE_INTEGER` stands for itself and all above. */ orders: number,
     /** The number of different states. */ states: number,
     /** Every order was tried. If not, more may go wrong than was found. */ complete: boolean,
-    /** What makes it broken: a violated goal or, without goals, each kind of harm. Workers that wait in vain are harm. The first example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first. */ broken: Array<Example>,
-    /** What doesn't decide the answer, but needs attention: harm where goals decide, and clients that wait in vain. */ harm: Array<Example>,
+    /** What makes it broken: a missed goal or else each kind of harm that the text doesn't allow. The first example needs the least bad luck: if possible, no pause and no fault. Of the others, the worst comes first. */ broken: Array<Example>,
+    /** The harm that isn't in `broken`: what the text allows, what comes on top of a missed goal, and a timeline's clients that wait in vain. */ harm: Array<Example>,
     /** For a broken timeline, the order that works and differs least: one step happens earlier or later. */ near: NearOrder | undefined,
     /** If asked for, a change of the text after which it's safe in every order, such as a token check, `min 0` or an idempotency key. A timeline becomes a program if the change needs a condition. `undefined` if none was found. */ fix: TextChange | undefined,
-    /** If asked for, and if nothing can go wrong as long as no write depends on what was read: the text in which they do. */ fromRead: TextChange | undefined,
+    /** If the reason is `"unused-read"`: the text in which the writes depend on what was read, and something can go wrong. */ fromRead: TextChange | undefined,
     /** If the timeline leaves something open: the same as a program, with a comment where something is missing. */ program: TextChange | undefined,
     /** Causes, such as tokens that go backward. They do no harm by themselves. */ possible: Array<Example>,
     /** What the answer relies on. */ assumed: Array<Words>,

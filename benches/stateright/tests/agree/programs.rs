@@ -4,34 +4,43 @@ use crate::{
     explored,
     generate::{POLICIES, program},
 };
-use fencelab::explore::{Answer, Finding, Options, Problem};
+use fencelab::explore::{Answer, Explorer, Finding, Options, Problem};
 use fencelab_stateright::{GOALS, HARMS, Program};
 use stateright::{Checker, Model};
 use std::{collections::BTreeSet, fs, path::Path};
 
 type Names = BTreeSet<&'static str>;
 
-/// What makes the program broken, once both agree on that and on any other harm.
+/// What makes the program fail as an exercise, once both agree on that, on the design, and on any other harm.
 fn agreed(text: &str, faults: u8, only_clients_fail: bool) -> Names {
     let mut model: Program = text.parse().expect("the model knows these statements");
+    let has_goals = !model.judges_harm;
     (model.faults, model.only_clients_fail, model.judges_harm) = (faults, only_clients_fail, true);
-    let found = model.checker().spawn_bfs().join().discoveries().into_keys();
-    let (goals, harm): (Names, Names) = found.partition(|it| GOALS.contains(it));
-    let misses_goal = !goals.is_empty();
-    let (mut broken, harm) = if misses_goal { (goals, harm) } else { (harm, Names::new()) };
+    let found: Names = model.checker().spawn_bfs().join().discoveries().into_keys().collect();
+    let misses_goal = found.iter().any(|name| GOALS.contains(name));
 
-    let ours = explored(text, Options { faults, only_clients_fail, ..Options::default() });
+    let explorer = Explorer::new(Options { faults, only_clients_fail, ..Options::default() });
+    compare(text, explorer, &found, misses_goal);
+    compare(text, explorer.for_exercise(), &found, has_goals)
+}
+
+/// Compares the explorer with what stateright has `found`, and returns what makes the program broken.
+fn compare(text: &str, explorer: Explorer, found: &Names, goals_decide: bool) -> Names {
+    let (mut broken, harm): (Names, Names) =
+        found.iter().partition(|name| GOALS.contains(name) == goals_decide);
+
+    let ours = explored(text, explorer);
     let unbroken = if has_unwritten_goal(text) { Answer::NothingToBreak } else { Answer::Safe };
     let answer = if broken.is_empty() { unbroken } else { Answer::Broken };
     // Fencelab names only one of the goals that can be missed.
     let named = names(&ours.broken);
-    if misses_goal && !named.is_disjoint(&broken) {
+    if goals_decide && !named.is_disjoint(&broken) {
         broken.retain(|goal| named.contains(goal));
     }
     assert_eq!(
         (ours.answer, &named, &names(&ours.harm)),
         (answer, &broken, &harm),
-        "Fencelab (left) and stateright, {faults} faults, only clients fail: {only_clients_fail}\n{text}"
+        "Fencelab (left) and stateright, with {explorer:?}\n{text}"
     );
     broken
 }

@@ -2,7 +2,7 @@
 
 use crate::explored;
 use fencelab::{
-    explore::{Options, Problem},
+    explore::{Explorer, Options, Problem},
     timeline::ast::Property,
 };
 use fencelab_stateright::{
@@ -34,7 +34,7 @@ fn both_find_the_same_problems() {
             let clients = clients.iter().map(|steps| steps.to_vec()).collect();
             let scenario = Scenario { check, lean: false, clients };
             let text = scenario.text();
-            let ours = explored(&text, Options::default());
+            let ours = explored(&text, Explorer::new(Options::default()));
             let lean = Scenario { lean: true, ..scenario.clone() };
             let theirs = [scenario, lean].map(|model| model.checker().spawn_bfs().join());
             for (property, findings) in [
