@@ -206,7 +206,7 @@ pub fn file(
     let changes = Changes {
         fix: fix.map(|fix| change(&wording::remedy(&fix, &explored.cast, lang), &fix.text)),
         from_read: explored
-            .unused_read
+            .from_read
             .as_ref()
             .map(|unused| change(wording::from_read(lang), &unused.text)),
         program: explored

@@ -44,7 +44,7 @@ pub mod search;
 mod timed;
 
 pub use answer::{Explorer, PolicyReport, policy_reports, report};
-pub use findings::{Answer, Caveat, Finding, Near, Problem, Reason, Report, UnusedRead};
+pub use findings::{Answer, Caveat, Finding, FromRead, Near, Problem, Reason, Report};
 pub(crate) use remedy::{Measure, RemedyChange};
 pub use scenario::{FaultKind, Options};
 

@@ -28,8 +28,14 @@ pub(super) fn caveat(caveat: &Caveat, cast: &Cast, lang: Lang) -> String {
                 en: "The goals hold, but a design that does harm isn't safe. If you accept that harm, add {lines}.")
         }
         Caveat::OnlyOverlap => say!(lang,
-            zh: "任务只能执行一次的话，就给它起个名字（如`work 5s task daily`），再看改法。同时执行也无妨的话，就加上`allow job-ran-twice`。",
-            en: "If the job has to run only once, name it, as in `work 5s task daily`, to get a fix. If an overlap does no harm, add `allow job-ran-twice`."),
+            zh: "任务只能执行一次的话，就给它起个名字（如`work 5s task daily`），才能先认领再执行。同时执行也无妨的话，就加上`allow job-ran-twice`。",
+            en: "If the job has to run only once, name it, as in `work 5s task daily`, so that a worker can claim it. If an overlap does no harm, add `allow job-ran-twice`."),
+        Caveat::AssumesBlindWrite(line) => {
+            let line = line + 1;
+            say!(lang,
+                zh: "前提是写入的值不是用第{line}行读到的值算出来的。如果是，请在写入后面写明`from read`，再检查一次。",
+                en: "This assumes that your write isn't computed from the read on line {line}. If it is, end the write with `from read`, and check again.")
+        }
         Caveat::IgnoredDenial { client, line } => {
             let client = cast.client(*client);
             let line = line + 1;

@@ -102,7 +102,7 @@ pub(super) fn assumed(report: &Report, lang: Lang) -> Vec<&'static str> {
     all
 }
 
-/// What is said of [`UnusedRead::text`](crate::explore::UnusedRead::text).
+/// What is said of [`FromRead::text`](crate::explore::FromRead::text).
 #[must_use]
 pub fn from_read(lang: Lang) -> &'static str {
     pick!(

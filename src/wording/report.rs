@@ -114,7 +114,7 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
     if let Some(slip) = &report.slip {
         return not_proved_for(slip, lang);
     }
-    if let Some(unused) = &report.unused_read {
+    if let (Some(Reason::UnusedRead), Some(unused)) = (report.reason, &report.from_read) {
         let line = unused.line + 1;
         let harm = problem(unused.problem, lang);
         return say!(lang,

@@ -198,3 +198,11 @@ fn each_line_that_a_restart_is_told_of_does_what_it_says() {
         }
     }
 }
+
+#[test]
+fn a_fault_about_a_row_that_nobody_uses_tests_nothing() {
+    for fault in ["S delete row other", "S collect row other"] {
+        assert_proves_nothing(&fenced("", FENCE, fault), "ignored-fault", 4);
+    }
+    assert_eq!(Document::parse(&fenced("", FENCE, "S delete")).diagnostics, []);
+}

@@ -112,9 +112,10 @@ fn an_exercise_keeps_to_its_goals_and_to_its_writes_as_written() {
 }
 
 #[test]
-fn a_goal_that_no_write_could_miss_puts_no_timeline_to_the_test() {
+fn a_goal_that_nothing_endangers_puts_no_timeline_to_the_test() {
     let alone = "lock L\nstore S\n0s A acquire\n1s A write \"a\"\n";
-    for text in [alone.to_owned(), format!("{alone}finally S != \"b\"\n")] {
+    for goal in ["", "finally S != \"b\"", "finally S = \"a\""] {
+        let text = format!("{alone}{goal}\n");
         assert_eq!(report(&text).reason, Some(Reason::NoLateWrite), "{text}");
     }
 }
@@ -123,7 +124,7 @@ fn a_goal_that_no_write_could_miss_puts_no_timeline_to_the_test() {
 fn a_value_that_is_set_after_an_unused_read_is_tried_both_ways() {
     let doubtful = report(UNUSED_READ);
     assert_eq!(doubtful.reason, Some(Reason::UnusedRead));
-    let unused = doubtful.unused_read.expect("it names the read");
+    let unused = doubtful.from_read.expect("it names the read");
     assert_eq!((unused.line, unused.problem), (5, LOST));
     assert_eq!(unused.text, UNUSED_READ.replace("\"merged\"", "\"merged\" from read"));
     assert_eq!(report(&unused.text).answer, Answer::Broken);
@@ -193,6 +194,30 @@ fn two_believe_that_they_hold_a_lock_only_if_a_client_counts_on_more_than_its_le
         let is_found = possible.iter().any(|finding| finding.problem == both_believe);
         assert_eq!(is_found, is_possible, "{text}");
     }
+}
+
+#[test]
+fn a_job_breaks_if_the_clocks_of_a_majority_of_nodes_leave_too_little_of_the_lease() {
+    for (first, second, answer) in
+        [(3, 3, Answer::Broken), (3, 1, Answer::Safe), (9, 1, Answer::Safe)]
+    {
+        let text = format!(
+            "lock L lease 10s on 3 nodes\n0s A acquire\n0s A work 8s then release\n1s L node 1 clock +{first}s\n\
+             2s L node 2 clock +{second}s\n20s B acquire\n20s B work 8s then release\n"
+        );
+        assert_eq!(with_short_pauses(&text).answer, answer, "{text}");
+    }
+}
+
+#[test]
+fn a_write_behind_a_condition_is_safe_as_written_and_the_answer_says_what_that_assumes() {
+    let report = report("store S\nworker A, B:\n  read\n  if empty: write \"mine\"\n");
+    assert_eq!(report.answer, Answer::Safe);
+    assert!(
+        sentence(&report).contains("isn't computed from the read on line 3"),
+        "{}",
+        sentence(&report)
+    );
 }
 
 #[test]

@@ -54,7 +54,7 @@ pub(super) fn decide(subject: &Subject, explorer: Explorer, progress: &mut Progr
         possible: evidence.findings(PropertySet::all() - PropertySet::harm() - decisive),
         near: gentlest.near.clone(),
         open: open.and_then(|open| open_line(&world, open)),
-        unused_read: None,
+        from_read: None,
         caveats: Vec::new(),
         bounds: evidence.bounds(answer),
         orders: found.searched.orders,

@@ -1,5 +1,5 @@
-//! Finds the values that are written after a read that nothing uses. As written, such a value doesn't depend on the read,
-//! so no update can get lost. But its author has probably just forgotten `from read`.
+//! Finds the values that are written after a read, without `from read`. As written, such a value doesn't depend on the
+//! read, so no update can get lost. But its author may just have forgotten those words.
 
 use crate::{
     explore::{
@@ -9,17 +9,27 @@ use crate::{
     timeline::{Parsed, ast::Action, editor::append_to_line},
 };
 
+/// The reads after which a write is in doubt.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Reads {
+    /// Those that nothing uses, so that there would be no other reason for them.
+    Unused,
+    /// Also those that a condition tests.
+    UnusedOrTested,
+}
+
 /// A text as its author may have meant it.
 pub(super) struct WithFromRead {
-    /// The line of the first read that nothing uses, from 0.
+    /// The line of the first such read, from 0.
     pub(super) read_line: u32,
     pub(super) text: String,
 }
 
-/// The text with `from read` in each write that sets a value after an unused read. `None` if there's no such write.
-pub(super) fn with_from_read(parsed: &Parsed) -> Option<WithFromRead> {
+/// The text with `from read` in each write that sets a value after one of these reads. `None` if there's no such write.
+pub(super) fn with_from_read(parsed: &Parsed, reads: Reads) -> Option<WithFromRead> {
     let scenario = Subject::new(parsed)?.scenario;
-    let blind_writes = scenario.scripts.iter().flat_map(|script| blind_writes(&scenario, script));
+    let blind_writes =
+        scenario.scripts.iter().flat_map(|script| blind_writes(&scenario, script, reads));
     let mut read_lines = Vec::new();
     let mut ends = Vec::new();
     for BlindWrite { read, write } in blind_writes {
@@ -40,19 +50,25 @@ pub(super) fn with_from_read(parsed: &Parsed) -> Option<WithFromRead> {
     Some(WithFromRead { read_line, text })
 }
 
-/// A write that sets a row's value, and an earlier read of that row that nothing uses.
+/// A write that sets a row's value, and an earlier read of that row.
 struct BlindWrite<'s> {
     read: &'s Step,
     write: &'s Step,
 }
 
-fn blind_writes<'s>(scenario: &'s Scenario, script: &'s Script) -> Vec<BlindWrite<'s>> {
+fn blind_writes<'s>(
+    scenario: &'s Scenario,
+    script: &'s Script,
+    reads: Reads,
+) -> Vec<BlindWrite<'s>> {
     let mut blind = Vec::new();
     for (place, op) in script.code.iter().enumerate() {
         let Some(read) = op.statement().map(|step| &scenario.steps[step]) else { continue };
         let Some(&Action::Read { store, row, .. }) = read.action() else { continue };
         let needs = &script.needs[place + 1];
-        if needs.contains(&Need::Value) || needs.contains(&Need::Row(store, row)) {
+        let is_tested = needs.contains(&Need::Value);
+        let feeds_a_write = needs.contains(&Need::Row(store, row));
+        if feeds_a_write || (is_tested && reads == Reads::Unused) {
             continue;
         }
 

@@ -3,11 +3,11 @@
 use super::{
     decide::decide,
     explorer::{Explorer, Scope},
-    from_read::with_from_read,
+    from_read::{Reads, WithFromRead, with_from_read},
 };
 use crate::{
     explore::{
-        findings::{Answer, Bound, Finding, Reason, Report, Subject, UnusedRead},
+        findings::{Answer, Bound, Caveat, FromRead, Reason, Report, Subject},
         model::ModelProperty,
         scenario::{Options, scaled},
         search::{Progress, Search},
@@ -46,31 +46,59 @@ impl Explorer {
         Some(report)
     }
 
-    /// A design is safe only if it also holds with each `from read` that its author may have forgotten.
+    /// Tries a design that holds once more, with each `from read` that its author may have forgotten.
     fn also_with_from_read(
         self,
-        report: Report,
+        mut report: Report,
         parsed: &Parsed,
         progress: &mut Progress,
     ) -> Report {
-        let Some(meant) = with_from_read(parsed) else { return report };
-        let progress = &mut |states: u32| progress(states.saturating_add(report.states));
-        // A write that can't take `from read` was meant as it's written.
-        let Some(other) = self.report_as_written(&parse(&meant.text), progress) else {
-            return report;
-        };
+        let searched = report.states;
+        let progress = &mut |states: u32| progress(states.saturating_add(searched));
 
-        if let Some(Finding { problem, .. }) = other.broken.first() {
-            let unused_read =
-                Some(UnusedRead { line: meant.read_line, text: meant.text, problem: *problem });
-            let reason = Some(Reason::UnusedRead);
-            Report { answer: Answer::NothingToBreak, reason, unused_read, ..report }
-        } else if other.answer == Answer::Stopped {
-            let Report { answer, states, bounds, .. } = other;
-            Report { answer, reason: None, complete: false, states, bounds, ..report }
-        } else {
-            report
+        // A read that nothing uses is a slip, so the design is safe only if it holds both ways.
+        match self.report_with_from_read(parsed, Reads::Unused, progress) {
+            Some((_, Some(from_read))) => {
+                let reason = Some(Reason::UnusedRead);
+                return Report {
+                    answer: Answer::NothingToBreak,
+                    reason,
+                    from_read: Some(from_read),
+                    ..report
+                };
+            }
+            Some((Report { answer: answer @ Answer::Stopped, states, bounds, .. }, _)) => {
+                return Report { answer, reason: None, complete: false, states, bounds, ..report };
+            }
+            _ => {}
         }
+
+        // A read that a condition tests has its purpose, so the design is taken as it's written, with a caveat.
+        if let Some((_, Some(from_read))) =
+            self.report_with_from_read(parsed, Reads::UnusedOrTested, progress)
+        {
+            report.caveats.push(Caveat::AssumesBlindWrite(from_read.line));
+            report.from_read = Some(from_read);
+        }
+        report
+    }
+
+    /// The report of the text with `from read` after these reads and, if that text is broken, what to tell its author.
+    /// `None` if no write could take those words.
+    fn report_with_from_read(
+        self,
+        parsed: &Parsed,
+        reads: Reads,
+        progress: &mut Progress,
+    ) -> Option<(Report, Option<FromRead>)> {
+        let WithFromRead { read_line, text } = with_from_read(parsed, reads)?;
+        let report = self.report_as_written(&parse(&text), progress)?;
+        let from_read = report.broken.first().map(|first| FromRead {
+            line: read_line,
+            text,
+            problem: first.problem,
+        });
+        Some((report, from_read))
     }
 
     fn report_as_written(self, parsed: &Parsed, progress: &mut Progress) -> Option<Report> {

@@ -31,7 +31,7 @@ pub(super) fn why_untested(
     // The prover of a claim asks `Report::risks` what was tested.
     let is_tested = explorer.is_for_claim()
         || violated.contains(ModelProperty::LateWrite)
-        || goals_test_something(scenario, &subject.run)
+        || goals_test_something(scenario, &subject.run, explorer.options.faults > 0)
         || collides(scenario);
     (!is_tested).then_some(Reason::NoLateWrite)
 }

@@ -53,7 +53,7 @@ impl Example {
     }
 }
 
-/// The path as a timeline, at the strictest pace that fits it, up to `slowest`. `is_right` gets the properties that the
+/// The path as a timeline, at the first of the world's paces that fits it, up to `slowest`. `is_right` gets the properties that the
 /// timeline's run violates, and says whether that's what the example is meant to show.
 pub(crate) fn confirmed_example(
     world: &mut World,
@@ -89,7 +89,7 @@ fn within_day(path: Path, pace: Pace, is_right: &impl Fn(PropertySet) -> bool) -
     }
 
     // A timeline may run into the end of the day, as its author's own can. But that would cut a program's jobs short.
-    plain.filter(|_| !path.scenario().is_program)
+    if path.scenario().is_program { None } else { plain }
 }
 
 /// The same transitions, but long leases end because the lock's clock is set. `None` if no long lease ends.
@@ -108,7 +108,9 @@ fn with_skipped_time(path: Path) -> Option<Vec<Transition>> {
 /// Whether the transition is the expiry of a long lease, for which everybody only waits.
 fn is_long_wait(path: Path, id: TransitionId) -> bool {
     let scenario = path.scenario();
-    let Some(lock) = path[id].expires().filter(|_| !path[id].by_clock) else { return false };
+    let Some(lock) = path[id].expires().filter(|_| !path[id].expires_by_clock_jump) else {
+        return false;
+    };
     // If a job uses the lease up, that's the story, and it can't be skipped.
     let is_used_up =
         path.holder_before(id, lock).is_some_and(|holder| holder.overruns(scenario, lock));

@@ -32,9 +32,9 @@ impl Situation<'_> {
     fn cost_of_kind(&self, next: Move) -> u32 {
         match next.kind {
             Kind::Step if next.loses_answer => 38,
-            // A job that is longer than its lease seems unable to end within it.
+            // A job that is longer than its lease ends before that lease does, which a reader would take for a mistake.
             Kind::Pending(..) if self.ends_long_job_within_lease(next) => 100,
-            // A job ends before an earlier client's only if that client is paused.
+            // B's job ends while A's is still running, which takes a pause of A to explain.
             Kind::Pending(..) if self.overtakes_job(next) => 15,
             Kind::Pass(lock, _) => self.cost_of_expiry(lock),
             Kind::Lapse(_) => 16,

@@ -77,7 +77,7 @@ impl Found {
     }
 }
 
-/// While it searches, the world tracks only the properties that still lack an example. Afterwards it tracks all again.
+/// While it searches, the world may track only the properties that still lack an example. Afterwards it tracks all again.
 pub(crate) fn find(world: &mut World, wanted: Wanted, progress: &mut Progress) -> Found {
     let mut examples = Examples::new(wanted.all, world);
     let untimed = Search { wanted: wanted.all, states_max: world.rules.options.states_max };
@@ -161,13 +161,6 @@ impl Examples {
     }
 
     /// Confirms or rules out as many doubtful properties as is worth the time.
-    ///
-    /// | doubtful properties | search |
-    /// |---|---|
-    /// | those on which the answer depends | one for all, with full effort |
-    /// | all, if the answer depends on none | one for all, with slight effort |
-    /// | each harm that neither has finished | one of its own |
-    /// | each harm that is still neither confirmed nor ruled out | [`simplest_with_schedule`] |
     fn settle(
         &mut self,
         world: &mut World,
@@ -175,28 +168,39 @@ impl Examples {
         wanted: Wanted,
         progress: &mut Progress,
     ) {
-        // First, one search for all that matters most: what the answer depends on or, if nothing does, everything.
+        // If the answer still depends on some doubts, those get all the effort. Otherwise, every doubt gets a little.
         let is_broken = (self.confirmed() | wanted.known).intersects(wanted.decisive);
-        let deciding = if is_broken { PropertySet::EMPTY } else { doubtful & wanted.decisive };
-        if deciding.is_empty() {
-            self.search_timed(world, doubtful, Effort::SLIGHT, progress);
+        let answer_depends = !is_broken && doubtful.intersects(wanted.decisive);
+        let mut worth_more = doubtful & (wanted.decisive | PropertySet::harm());
+        if answer_depends {
+            self.search_timed(world, doubtful & wanted.decisive, Effort::full(world), progress);
+            self.search_each_alone(world, worth_more - wanted.decisive, progress);
         } else {
-            self.search_timed(world, deciding, Effort::full(world), progress);
+            self.search_timed(world, doubtful, Effort::SLIGHT, progress);
+            self.search_each_alone(world, worth_more, progress);
         }
 
-        // Then each kind of harm gets a search of its own, which has fewer states because it tracks nothing else.
-        let listed = doubtful & (wanted.decisive | PropertySet::harm());
-        for property in (listed - self.confirmed() - self.exhausted - deciding).iter() {
+        // A breadth-first search keeps one path to each state, so a path without a schedule can hide one that has one.
+        worth_more -= self.confirmed() | self.ruled_out;
+        for property in worth_more.iter() {
+            self.discoveries.extend(simplest_with_schedule(world, property));
+        }
+    }
+
+    /// Gives each of these properties that is still open a search of its own, which has fewer states because it tracks
+    /// nothing else.
+    fn search_each_alone(
+        &mut self,
+        world: &mut World,
+        properties: PropertySet,
+        progress: &mut Progress,
+    ) {
+        for property in (properties - self.confirmed() - self.exhausted).iter() {
             let mut alone = Self::new(property.into(), world);
             alone.search_timed(world, property.into(), Effort::for_harm(world), progress);
             self.discoveries.extend(alone.discoveries);
             self.exhausted |= alone.exhausted;
             self.ruled_out |= alone.ruled_out;
-        }
-
-        // A breadth-first search keeps one path to each state, so a path without a schedule can hide one that has one.
-        for property in (listed - self.confirmed() - self.ruled_out).iter() {
-            self.discoveries.extend(simplest_with_schedule(world, property));
         }
     }
 

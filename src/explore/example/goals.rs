@@ -7,16 +7,17 @@ use crate::{
     timeline::{ast::Timeline, parse, spell_name},
 };
 
-/// The example without its `finally` goals, if it misses one. An example of harm ends as soon as the harm is done, so it
-/// would miss a goal that the whole run may well meet.
+/// The example without the goals that it doesn't get to. An example of harm ends as soon as the harm is done, so it may
+/// miss a `finally` goal that the whole run meets, or end before anybody has written a goal's row.
 pub(crate) fn without_unfinished_goals(example: &str) -> String {
     let timeline = parse(example).timeline;
-    if run(&timeline).missed_goals.iter().all(|missed| missed.goal.always) {
-        return example.to_owned();
+    let missed = run(&timeline).missed_goals;
+    let mut unfinished: Vec<u32> = timeline.unwritten_goals().map(|goal| goal.line).collect();
+    if missed.iter().any(|missed| !missed.goal.always) {
+        unfinished.extend(timeline.goals.iter().filter(|goal| !goal.always).map(|goal| goal.line));
     }
-    let is_finally = |number| timeline.goals.iter().any(|goal| !goal.always && goal.line == number);
     let lines = (0..).zip(example.split_inclusive('\n'));
-    lines.filter(|(number, _)| !is_finally(*number)).map(|(_, line)| line).collect()
+    lines.filter(|(number, _)| !unfinished.contains(number)).map(|(_, line)| line).collect()
 }
 
 /// The example, with an `expect` line for the value that misses a goal. That marks it as a counterexample, which

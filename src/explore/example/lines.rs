@@ -123,16 +123,13 @@ fn add_pauses(schedule: &Schedule, client: ClientId, pausing: Pausing, lines: &m
 
         // A read whose answer gets lost is written as a partition, the read and a `heal`. Only the read would wait for the
         // pause's end, and so miss the partition.
-        let can_move = unanswered_read(schedule.path, pause.idle.until).is_none();
-        // A moved line runs before all others of its millisecond, so the path must have none there that comes earlier.
-        let wakes_before_others = schedule.times[pause.idle.until.previous()] < pause.end();
-        if can_move && is_always_paused {
-            move_next_lines(lines, client, &pause, written_at);
-        } else if can_move && wakes_before_others {
-            let just_after = written_at.plus(schedule.timing.spacing).min(pause.end());
-            move_next_lines(lines, client, &pause, just_after);
+        if unanswered_read(schedule.path, pause.idle.until).is_some() {
+            previous = None;
+        } else {
+            let to = time_of_next_lines(schedule, &pause, written_at, pausing);
+            move_next_lines(lines, client, &pause, to);
+            previous = Some(WrittenPause { written_at, end: pause.end() });
         }
-        previous = can_move.then_some(WrittenPause { written_at, end: pause.end() });
 
         let statement = Statement::Do(client, Action::Pause(given(pause.length)));
         lines.push(Line {
@@ -148,6 +145,19 @@ struct WrittenPause {
     /// The time on the pause's line.
     written_at: Ms,
     end: Ms,
+}
+
+/// The time to write on the lines that follow a pause.
+fn time_of_next_lines(schedule: &Schedule, pause: &Pause, written_at: Ms, pausing: Pausing) -> Ms {
+    match pausing {
+        // The client must never be awake without a line to do, or it would look at its clock.
+        Pausing::WheneverIdle => written_at,
+        // A moved line would run first in its millisecond. If the path has something before it there, the line stays.
+        Pausing::WhereNeeded if schedule.times[pause.idle.until.previous()] >= pause.end() => {
+            pause.end()
+        }
+        Pausing::WhereNeeded => written_at.plus(schedule.timing.spacing).min(pause.end()),
+    }
 }
 
 /// Gives another time to the lines that a client does when this pause ends.
@@ -167,7 +177,9 @@ fn lines_of(schedule: &Schedule, id: TransitionId) -> Vec<Line> {
     let path = schedule.path;
     let transition = &path[id];
     let contents = match (transition.made.kind, transition.made.step) {
-        (Kind::Pass(lock, _), _) if transition.by_clock => vec![clock_jump(path, id, lock)],
+        (Kind::Pass(lock, _), _) if transition.expires_by_clock_jump => {
+            vec![clock_jump(path, id, lock)]
+        }
         (Kind::Step, _) if transition.events.is_empty() => {
             stand_in_line(schedule, id).map(Content::Text).into_iter().collect()
         }
@@ -188,15 +200,16 @@ fn lines_of(schedule: &Schedule, id: TransitionId) -> Vec<Line> {
 
 fn step_lines(schedule: &Schedule, id: TransitionId, step: usize) -> Vec<Content> {
     let path = schedule.path;
-    let own = Content::Statement {
+    let own_line = || Content::Statement {
         statement: timed_statement(schedule, id, step),
         comment: comment(path, id),
     };
-    let Some(read) = unanswered_read(path, id) else { return vec![own] };
+    let Some(read) = unanswered_read(path, id) else { return vec![own_line()] };
 
     // A fenced read raises the watermark even if its answer gets lost, so the model has run a raise in its place.
-    let is_raise = matches!(path.scenario().steps[step].action(), Some(Action::Raise { .. }));
-    let raise = is_raise.then_some(own);
+    let is_raise_for_read =
+        matches!(path.scenario().steps[step].action(), Some(Action::Raise { .. }));
+    let raise = is_raise_for_read.then(own_line);
     raise.into_iter().chain(read.map(Content::from)).collect()
 }
 
@@ -237,16 +250,15 @@ fn comment(path: Path, id: TransitionId) -> Option<String> {
     let scenario = path.scenario();
     let step = path.step(id)?;
 
-    if path[id].made.loses_answer {
-        match step.action() {
-            Some(Action::Raise { .. }) => return Some("reply lost".to_owned()),
-            // The model has run a fault of the lock in place of a `mint`, to use up the token.
-            None => {
-                let name = scenario.timeline.cast.client(path.client(id)?).raw();
-                return Some(format!("{name} mint: reply lost"));
-            }
-            Some(_) => {}
-        }
+    let loses_answer = path[id].made.loses_answer;
+    if loses_answer && matches!(step.action(), Some(Action::Raise { .. })) {
+        return Some("reply lost".to_owned());
+    }
+    // In place of a `mint` without an answer, the model has run a fault of the lock that uses up the token.
+    let is_lost_mint = loses_answer && matches!(step.statement, Statement::LockFault(..));
+    if is_lost_mint {
+        let name = scenario.timeline.cast.client(path.client(id)?).raw();
+        return Some(format!("{name} mint: reply lost"));
     }
 
     let is_try_acquire = scenario.is_program && step.acquires().is_some() && !step.insists;
@@ -283,6 +295,11 @@ fn skipped_time(path: Path, id: TransitionId, lock: LockId) -> String {
 }
 
 /// If a gateway forwards a write that takes longer than usual: two lines that make its store slow for just that write.
+///
+/// ```text
+/// 1.5s  S slow 12s  # just before the write would arrive
+/// 2s    S slow 0s   # once it has: later writes take their usual time
+/// ```
 fn slow_forwarding(schedule: &Schedule, id: TransitionId) -> Option<[Line; 2]> {
     let Schedule { path, times, timing } = schedule;
     let transition = &path[id];

@@ -8,10 +8,12 @@
 //!    adds what leases, jobs and waits require, and `constraints` finds the earliest times that satisfy it all.
 //! 3. `pauses` explains the waiting in that schedule: A has to be paused, or it would have written before the expiry.
 //! 4. `lines` writes the pauses and each transition's line, and `statements` gives each line its delays.
-//! 5. `confirm` has the simulator run that text. The text is an [`Example`] only if the run violates the same property.
-//!    `goals` then makes the text's goals fit the example.
+//! 5. `confirm` has the simulator run that text. It's an [`Example`] only if the run shows what the path does. If not,
+//!    `confirm` repeats steps 2 to 4 in another way, such as with less spacing or another `timing`.
 //!
-//! `confirm` drives these steps. If the simulator disagrees, it repeats them with the next choice that `timing` offers.
+//! Before an example is shown, `goals` makes the text's goals fit it.
+//!
+//! The model gives each step a line of its own. So in a transition's events and tasks, `line` is the index of a step.
 //!
 //! Three searches choose the paths. `find` takes the shortest that makes an example, `simplest` the one that is easiest
 //! to follow by the measure of `cost`, and `near` one that differs from an example in one step, and works.

@@ -38,11 +38,14 @@ pub(crate) fn near(world: &mut World, discovery: &Discovery, asked: Options) -> 
 
     // The number of faults stays, because another would give the same order other moves.
     let options = Options { faults: world.rules.options.faults, ..asked };
-    let world = &mut World::new(Rules { options, ..world.rules });
-    broken.closest(world, move_alone).or_else(|| broken.closest(world, move_with_client))
+    let asked_world = &mut World::new(Rules { options, ..world.rules });
+    broken
+        .closest(asked_world, move_alone)
+        .or_else(|| broken.closest(asked_world, move_with_client))
 }
 
-/// What a [`Choice`] stands for. Unlike the choice, this is the same in every state and every world.
+/// What a [`Choice`] stands for. A choice is a number that only one state of one world knows, while this can be looked
+/// up in another.
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct ChosenMove {
     made: Move,
@@ -186,6 +189,7 @@ impl Broken<'_> {
         if own.as_ref().is_some_and(|shift| shift.is_earlier == displacement.is_earlier()) {
             return own;
         }
+        // The longest shift counts and, of equally long ones, the first.
         displacement.span().filter_map(shift_at).min_by_key(|shift| Reverse(shift.length))
     }
 

@@ -23,7 +23,7 @@ pub(super) enum Pausing {
     WheneverIdle,
 }
 
-/// The stretch of a path between two transitions for which a client has to run.
+/// A stretch of a path in which a client could be paused: it lies between two transitions that need the client running.
 #[derive(Clone, Copy)]
 pub(super) struct Idle {
     pub(super) after: TransitionId,
@@ -111,7 +111,8 @@ fn pause_in(schedule: &Schedule, client: ClientId, idle: Idle, pausing: Pausing)
         && !has_job_event_within(actor, scenario, timing.spacing);
     let start = if has_room && !is_paused_throughout { spaced_start } else { times[idle.after] };
 
-    // A job needs time to run before its end, so the client has to be awake again when the lease has expired.
+    // During a job, the pause lasts only until the expiry, and `stretch_job` adds what the job's end requires. Otherwise, it
+    // lasts until the client's next transition.
     let ends_job =
         path.get(idle.until).is_some_and(|next| matches!(next.ends, Some(Timer::Job(_))));
     let end = if ends_job {
@@ -166,7 +167,8 @@ fn unexplained_expiry(schedule: &Schedule, client: ClientId, idle: Idle) -> Opti
         _ => false,
     };
     let mut meanwhile = idle.after.next().up_to(idle.until);
-    let expiry = meanwhile.find(|id| !path[*id].by_clock && path[*id].has(needs_pause))?;
+    let expiry =
+        meanwhile.find(|id| !path[*id].expires_by_clock_jump && path[*id].has(needs_pause))?;
     Some(schedule.times[expiry])
 }
 

@@ -43,7 +43,11 @@ impl<'p> Schedule<'p> {
 
 /// Where clocks make tokens, the model has already chosen a time. Elsewhere, its time stays at zero.
 fn earliest_time(path: Path, id: TransitionId) -> Ms {
-    if path[id].by_clock { Ms::ZERO } else { path.world.service(&path[id].after).time }
+    // The model's time includes the whole lease, which a jump of the lock's clock skips.
+    if path[id].expires_by_clock_jump {
+        return Ms::ZERO;
+    }
+    path.world.service(&path[id].after).time
 }
 
 /// Each transition comes after the one before it.

@@ -24,7 +24,7 @@ const TRIES_MAX: usize = 12;
 /// Which paths are dropped on the way. Each step down this list makes a move much slower.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Pruning {
-    /// Only the untimed model moves, so the zone in each state stays the initial one.
+    /// No path is dropped.
     Nothing,
     /// The paths that don't fit the zones, which know only roughly when a watchdog has renewed.
     ByZones,
@@ -139,19 +139,15 @@ impl Dijkstra<'_, '_> {
 
         let mut is_terminal = true;
         for choice in choices {
-            // The untimed model comes first, because a move that only the timers forbid doesn't make a state terminal.
-            let mut successor = state.clone();
-            let violated = self.timed.world.next_state(Timed::location_mut(&mut successor), choice);
-            let Some(violated) = violated.filter(|_| successor != *state) else { continue };
+            // A move that only the timers forbid doesn't make a state terminal, so the untimed model decides that.
+            let Some((untimed, violated)) = self.untimed_successor(state, choice) else { continue };
             is_terminal &= self.timed.is_fault(choice);
 
-            // To prune, the move is made again, this time with its zone.
-            if self.pruning != Pruning::Nothing {
-                successor.clone_from(state);
-                if self.timed.next_state(&mut successor, choice).is_none() {
-                    continue;
-                }
-            }
+            let successor = match self.pruning {
+                Pruning::Nothing => Some(untimed),
+                Pruning::ByZones | Pruning::BySchedules => self.timed_successor(state, choice),
+            };
+            let Some(successor) = successor else { continue };
 
             let next = self.timed.world.move_of(choice);
             let cost = cost(self.timed.world, Timed::location(state), next, position.last_actor);
@@ -163,6 +159,24 @@ impl Dijkstra<'_, '_> {
             self.push(spent + cost, Node { position, parent: Some((id, choice)) });
         }
         is_terminal
+    }
+
+    /// The successor with its zone left as it is, and what the move violates. `None` if the move changes nothing.
+    fn untimed_successor(
+        &mut self,
+        state: &[u32],
+        choice: Choice,
+    ) -> Option<(Vec<u32>, PropertySet)> {
+        let mut successor = state.to_vec();
+        let violated = self.timed.world.next_state(Timed::location_mut(&mut successor), choice)?;
+        (successor != state).then_some((successor, violated))
+    }
+
+    /// `None` if the move doesn't fit the timers.
+    fn timed_successor(&mut self, state: &[u32], choice: Choice) -> Option<Vec<u32>> {
+        let mut successor = state.to_vec();
+        self.timed.next_state(&mut successor, choice)?;
+        Some(successor)
     }
 
     fn lacks_schedule(&mut self, id: NodeId) -> bool {

@@ -59,8 +59,8 @@ fn set_delays(schedule: &Schedule, begins: TransitionId, step: usize, action: &m
 
     // After `check then`, the write is sent with a transition of its own.
     let sent = happens(|task| matches!(task, Task::GuardedWrite(..))).unwrap_or(begins);
-    let arrives = happens(|task| delivery(task) == Some(Delivery::Original)).unwrap_or(sent);
-    let copy_arrives = happens(|task| delivery(task) == Some(Delivery::Copy));
+    let arrives = happens(|task| arrival_of(task) == Some(Arrival::Original)).unwrap_or(sent);
+    let copy_arrives = happens(|task| arrival_of(task) == Some(Arrival::Copy));
     let answered = happens(|task| matches!(task, Task::Answer { .. }));
 
     match action {
@@ -96,24 +96,25 @@ fn task_happens(
 ) -> Option<TransitionId> {
     let is_own = |task: &Pending| task.line() == step && is_wanted(task);
     let found = path.find_from(begins, |later| later.task.as_ref().is_some_and(is_own));
-    let is_left = path.actor_after(path.last(), path.client(begins)?).pending.iter().any(is_own);
-    (found < path.end() || is_left).then_some(found)
+    let is_still_pending =
+        path.actor_after(path.last(), path.client(begins)?).pending.iter().any(is_own);
+    (found < path.end() || is_still_pending).then_some(found)
 }
 
 #[derive(PartialEq, Eq)]
-enum Delivery {
+enum Arrival {
     Original,
     Copy,
 }
 
 /// Which delivery of a client's request the task is, if it's one.
-fn delivery(task: &Pending) -> Option<Delivery> {
+fn arrival_of(task: &Pending) -> Option<Arrival> {
     let is_copy = match task {
         Task::Arrive { request, .. } if !request.forwarded => request.copy,
         Task::Ask(request) => request.copy,
         _ => return None,
     };
-    Some(if is_copy { Delivery::Copy } else { Delivery::Original })
+    Some(if is_copy { Arrival::Copy } else { Arrival::Original })
 }
 
 /// The explorer adds keys of its own to mark a retry. Such a key is left out if the path doesn't get to the retry.

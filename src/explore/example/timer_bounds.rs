@@ -35,23 +35,22 @@ impl Start {
 }
 
 pub(super) fn bound_timers(path: Path, timing: Timing, constraints: &mut Constraints) {
-    let mut bounds = TimerBounds { path, timing, constraints, starts: Vec::new() };
+    let mut bounds =
+        TimerBounds { path, timing, constraints, starts: Vec::new(), new_starts: Vec::new() };
     let mut running = Vec::new();
 
     for id in path.ids() {
-        // A transition is bounded by the starts before it, so its own are added afterwards.
-        let mut started = Vec::new();
         for timer in &running {
-            started.extend(bounds.bound(id, *timer));
+            bounds.bound(id, *timer);
         }
 
         let running_after = running_timers(path.world, &path[id].after);
         for &RunningTimer { timer, .. } in &running_after {
             if path[id].resets(timer, &running) || keeps_place_in_queue(&path[id], timer) {
-                started.push(Start::new(timer, id));
+                bounds.new_starts.push(Start::new(timer, id));
             }
         }
-        bounds.starts.extend(started);
+        bounds.starts.append(&mut bounds.new_starts);
         running = running_after;
     }
 }
@@ -68,41 +67,43 @@ struct TimerBounds<'b> {
     constraints: &'b mut Constraints,
     /// Every start so far. A timer's latest one counts.
     starts: Vec<Start>,
+    /// The starts with the current transition. They bound only the transitions after it.
+    new_starts: Vec<Start>,
 }
 
 impl TimerBounds<'_> {
     /// Bounds a transition by a timer that is running.
-    ///
-    /// Where a watchdog renews that timer, another timer may start over, and that start is returned: the lease at the end
-    /// of the job, or the job if the lease expires all the same.
-    fn bound(&mut self, id: TransitionId, running: RunningTimer) -> Option<Start> {
+    fn bound(&mut self, id: TransitionId, running: RunningTimer) {
         let RunningTimer { timer, mut length } = running;
         if let (Timer::Gap(_), Some(gap)) = (timer, self.timing.gap) {
             length = gap;
         }
-        let start = self.start_of(timer).or_else(|| self.start_before_split(timer))?;
+        let Some(start) = self.start_of(timer).or_else(|| self.start_before_split(timer)) else {
+            return;
+        };
         let left = length.minus(start.head_start);
 
-        let transition = &self.path[id];
-        let guard = transition.guard(timer, left, self.timing.pace);
+        let ends = self.path[id].ends;
+        let guard = self.path[id].guard(timer, left, self.timing.pace);
         self.constraints.at_least(start.at, id, guard.min);
 
-        let watchdog = self.watchdog(id, timer);
-        let expires = transition.ends == Some(timer);
-        if let Some(watchdog) = watchdog
-            && watchdog.renews_during_job()
-            && !expires
-        {
+        match self.watchdog(id, timer) {
+            // A lease expires in spite of its watchdog only if the client is paused, which leaves the whole job to do.
+            Some(watchdog) if ends == Some(timer) => {
+                self.new_starts.push(Start::new(watchdog.job, id))
+            }
             // The watchdog keeps the lease alive, so the lease sets no upper bound.
-            let ends_job = transition.ends == Some(watchdog.job);
-            return ends_job.then(|| self.renewed_lease(id, start, left, watchdog));
+            Some(watchdog) if watchdog.renews_during_job() => {
+                if ends == Some(watchdog.job) {
+                    self.restart_renewed_lease(id, start, left, watchdog);
+                }
+                return;
+            }
+            _ => {}
         }
-
         if let Some(max) = guard.max {
             self.constraints.at_most(start.at, id, max);
         }
-        // A lease expires in spite of its watchdog only if the client is paused, which leaves the whole job to do.
-        watchdog.filter(|_| expires).map(|watchdog| Start::new(watchdog.job, id))
     }
 
     fn start_of(&self, timer: Timer) -> Option<Start> {
@@ -117,14 +118,14 @@ impl TimerBounds<'_> {
         self.starts.iter().rfind(is_same).copied()
     }
 
-    /// The lease as its watchdog leaves it at the end of the job. The lease had `left` to run from `lease` on.
-    fn renewed_lease(
+    /// Starts the lease over as its watchdog leaves it at the end of the job. The lease had `left` to run from `lease` on.
+    fn restart_renewed_lease(
         &mut self,
         job_end: TransitionId,
         lease: Start,
         left: Ms,
         watchdog: Watchdog,
-    ) -> Start {
+    ) {
         // The job has to start early enough for its first renewal to come before the lease's end.
         if let Some(job) = self.start_of(watchdog.job)
             && job.at > lease.at
@@ -133,7 +134,7 @@ impl TimerBounds<'_> {
             self.constraints.at_most(lease.at, job.at, spare);
         }
         let head_start = since_last_renewal(watchdog.job_length, watchdog.interval);
-        Start { timer: lease.timer, at: job_end, head_start }
+        self.new_starts.push(Start { timer: lease.timer, at: job_end, head_start });
     }
 
     /// The watchdog that renews this timer just before a transition, if the timer is a lease.

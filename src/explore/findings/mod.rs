@@ -8,7 +8,7 @@ mod subject;
 
 pub use caveat::{Bound, Caveat};
 pub use problem::{Finding, Near, Problem};
-pub use report::{Answer, OpenLine, Reason, Report, UnusedRead};
+pub use report::{Answer, FromRead, OpenLine, Reason, Report};
 pub use risk::Risks;
 pub(super) use risk::{goals_test_something, risks};
 pub(super) use subject::Subject;

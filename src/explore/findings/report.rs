@@ -59,7 +59,7 @@ pub enum Reason {
     /// The simulator ignores one of the text's faults.
     IgnoredFault,
     /// A value is written after a read that nothing uses, and it would go wrong if that value depended on the read: see
-    /// [`Report::unused_read`].
+    /// [`Report::from_read`].
     UnusedRead,
 }
 
@@ -90,10 +90,10 @@ pub struct OpenLine {
     pub program: String,
 }
 
-/// A read that nothing uses, in a text that is safe only as long as its writes really don't depend on it.
+/// A read in a text that holds only as long as its writes really aren't computed from what was read.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[non_exhaustive]
-pub struct UnusedRead {
+pub struct FromRead {
     /// The line of the read, from 0.
     pub line: u32,
     /// The text with `from read` in each write that follows such a read.
@@ -124,8 +124,8 @@ pub struct Report {
     pub near: Option<Near>,
     /// What the timeline leaves open.
     pub open: Option<OpenLine>,
-    /// The read that [`Reason::UnusedRead`] is about.
-    pub unused_read: Option<UnusedRead>,
+    /// The read that [`Reason::UnusedRead`] or [`Caveat::AssumesBlindWrite`] is about.
+    pub from_read: Option<FromRead>,
     /// What the reader of this answer has to know, too.
     pub caveats: Vec<Caveat>,
     /// The bounds that apply to this text.

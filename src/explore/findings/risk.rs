@@ -48,11 +48,14 @@ pub(crate) fn risks(world: &World, run: &Run) -> Risks {
     }
 }
 
-/// Whether a text's goals could tell a good order from a bad one. A goal that is met whichever writes take effect can't.
-pub(crate) fn goals_test_something(scenario: &Scenario, run: &Run) -> bool {
-    let work = Work::of(scenario, run, false);
-    let needs_write = |goal: &Goal| !work.meets(goal, work.start(goal.store, goal.row));
-    scenario.timeline.goals.iter().any(|goal| needs_write(goal) || work.may_miss(goal))
+/// Whether anything could keep a text from meeting a goal: writes that meet, or a store that may reject one that is needed.
+pub(crate) fn goals_test_something(scenario: &Scenario, run: &Run, adds_faults: bool) -> bool {
+    let work = Work::of(scenario, run, adds_faults);
+    scenario.timeline.goals.iter().enumerate().any(|(place, goal)| {
+        let needs_write = !work.meets(goal, work.start(goal.store, goal.row));
+        let may_be_rejected = work.writes_to(goal.store, goal.row).any(|write| work.checks(write));
+        work.risks(Problem::Goal(place)) || (needs_write && may_be_rejected)
+    })
 }
 
 /// A write, its retry or its copy.
@@ -128,7 +131,7 @@ impl<'s> Work<'s> {
             Problem::Goal(place) => {
                 let goal = &self.scenario.timeline.goals[place];
                 self.races().any(|[one, _]| self.reaches(one.write, goal.store, goal.row))
-                    && self.may_miss(goal)
+                    && self.values(goal).into_iter().any(|value| !self.meets(goal, value))
             }
             Problem::Deadlock => self.rivals_for_locks().any(|(clients, lock)| {
                 self.rivals_for_locks().any(|(others, other)| others == clients && other != lock)
@@ -325,10 +328,6 @@ impl<'s> Work<'s> {
 
     fn meets(&self, goal: &Goal, value: Option<Value>) -> bool {
         goal.comparison.holds(value, &self.scenario.timeline.cast)
-    }
-
-    fn may_miss(&self, goal: &Goal) -> bool {
-        self.values(goal).into_iter().any(|value| !self.meets(goal, value))
     }
 
     fn may_meet(&self, goal: &Goal) -> bool {

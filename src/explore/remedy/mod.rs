@@ -79,7 +79,7 @@ impl Explorer {
         // So the overlap is allowed, and the rest is mended. If there's no rest, that line alone would be no fix.
         let tolerant = original.allowing_overlap()?;
         let rest = trial.report_in_full(&tolerant.parsed)?;
-        let remedy = if rest.answer == Answer::Broken || rest.unused_read.is_some() {
+        let remedy = if rest.answer == Answer::Broken || rest.reason == Some(Reason::UnusedRead) {
             trial.smallest_change(&tolerant)?
         } else if rest.has_foreign_release() {
             trial.fewest_measures(&tolerant)?

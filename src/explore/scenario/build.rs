@@ -232,7 +232,11 @@ impl Scenario {
             matches!(
                 step.statement,
                 Statement::ClientFault(_, ClientFault::Clock { .. })
-                    | Statement::LockFault(_, LockFault::Clock { .. }, _)
+                    | Statement::LockFault(
+                        _,
+                        LockFault::Clock { .. } | LockFault::NodeClock { .. },
+                        _
+                    )
             )
         };
         clocks.any(|clock| clock != Clock::default()) || self.steps.iter().any(sets_clock)

@@ -96,9 +96,10 @@ struct Bfs<'m, M: Model, F> {
     violated: EnumSet<M::Property>,
     orders: u64,
     visited: Visited<M::Action>,
-    /// The first state that is one step further from the initial state than the one being expanded.
+    /// The first state that is one step further from the initial state than the one being expanded. Only the count of
+    /// orders needs this.
     next_layer: StateId,
-    /// These two are buffers, so that expanding a state allocates nothing.
+    /// These two are buffers, which each expansion uses again.
     actions: Vec<M::Action>,
     successor: Vec<u32>,
 }

@@ -12,7 +12,7 @@ const BYTES_PER_FIELD: usize = 14;
 /// A map whose keys are numbers. Its order never matters.
 pub(crate) type NumberMap<K, V> = HashMap<K, V, BuildHasherDefault<Mix>>;
 
-/// Mixes the bits of numbers, and counts them. Keys are compared whole, so a bad mix is slow, but never wrong.
+/// Mixes the bits of numbers, and counts them to estimate memory. Keys are compared whole, so a bad mix is slow, but never wrong.
 #[derive(Default)]
 pub(crate) struct Mix {
     bits: u64,

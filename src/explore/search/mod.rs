@@ -1,6 +1,9 @@
 //! An explicit-state model checker that knows nothing of locks. [`Model`] follows the trait of the same name in
-//! [stateright](https://docs.rs/stateright), with two differences that save time: a state is a row of numbers that an
-//! action changes in place, and an action can violate a property, too.
+//! [stateright](https://docs.rs/stateright), with these differences:
+//!
+//! - A state is a row of numbers, which an action changes in place.
+//! - The model returns the set of properties that a state or an action violates, in place of a condition for each.
+//! - Some actions are faults, which needn't happen.
 //!
 //! This module is public only for the SQL checker, and may change in any release.
 

@@ -27,7 +27,8 @@ pub trait Model {
     /// Whether the action is a fault. A fault needn't happen, so a run may end although one is enabled.
     fn is_fault(&self, action: Self::Action) -> bool;
 
-    /// Whether a state in which only faults are enabled is terminal. If not, no real run gets there.
+    /// Whether a state in which only faults are enabled is terminal. It isn't if, for example, only timers block its other
+    /// actions: no real run gets stuck there.
     fn can_end(&mut self, _state: &[u32]) -> bool {
         true
     }

@@ -54,7 +54,7 @@ pub(crate) struct Transition {
     /// The timer whose end triggers this transition.
     pub(crate) ends: Option<Timer>,
     /// The lease ends early, because the lock service's clock is set.
-    pub(crate) by_clock: bool,
+    pub(crate) expires_by_clock_jump: bool,
     pub(crate) rank: Rank,
 }
 
@@ -78,7 +78,7 @@ impl Transition {
             events: touched.events,
             changed: touched.changed,
             ends: trigger.timer,
-            by_clock: false,
+            expires_by_clock_jump: false,
             rank: trigger.rank,
         };
 
@@ -111,7 +111,7 @@ impl Transition {
 
     /// Makes the lease end because a line sets the lock service's clock, which needn't wait for the lease's timer.
     pub(crate) fn expire_by_clock(&mut self) {
-        self.by_clock = true;
+        self.expires_by_clock_jump = true;
         self.ends = None;
         self.rank = Rank::Line;
     }

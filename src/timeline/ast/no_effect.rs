@@ -36,4 +36,6 @@ pub enum IgnoredFault {
     HealWithoutPartition,
     /// `S collect` or a volatile store's `S restart`, where the store has only idempotency keys to forget.
     ForgettingKeys,
+    /// `S delete` or `S collect row X`, about a row that holds nothing and that no client uses.
+    UnusedRow,
 }

@@ -142,7 +142,7 @@ impl Timeline {
     }
 
     /// Whether some line writes to this row, itself or through a store that forwards.
-    fn writes_to(&self, store: StoreId, row: RowId) -> bool {
+    pub(crate) fn writes_to(&self, store: StoreId, row: RowId) -> bool {
         self.lines.iter().flat_map(Line::written_rows).any(|(target, target_row)| {
             let behind = self.stores[target.index()].forwards.map(|forward| forward.to);
             target_row == row && (target == store || behind == Some(store))

@@ -50,6 +50,14 @@ pub(crate) fn no_effect_message(kind: NoEffectKind, name: &str, lang: Lang) -> [
                 zh: "写断网的那个客户端，或者在前面加一行“{name} partition”。暂停和崩溃不靠heal结束",
                 en: "name the client that is cut off, or add `{name} partition` before it; `heal` doesn't end a pause or a crash"),
         ],
+        IgnoredFault::UnusedRow => [
+            say!(lang,
+                zh: "这个故障对{name}不起作用：它针对的那一行数据没有哪个客户端用到",
+                en: "this fault does nothing to {name}: no client uses the row that it's about"),
+            say!(lang,
+                zh: "写明客户端写入的那一行，例如“{name} delete row order”。不带row的“{name} delete”只删除默认行",
+                en: "name the row that the clients write, as in `{name} delete row order`; without a `row`, `{name} delete` deletes only the default row"),
+        ],
         IgnoredFault::ForgettingKeys => [
             say!(lang,
                 zh: "这个故障对{name}不起作用：它只清掉水位，幂等键都还在",

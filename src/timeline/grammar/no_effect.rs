@@ -5,12 +5,12 @@
 
 use super::lookalikes::Lookalikes;
 use crate::{
-    ids::{ClientId, LockId},
-    store::Policy,
+    ids::{ClientId, LockId, RowId, StoreId},
+    store::{Policy, Scope},
     timeline::{
         ast::{
             Action, ClientFault, IgnoredFault, Line, LockFault, NoEffect, NoEffectKind, Statement,
-            StoreFault, StoreSpec, Timeline,
+            StoreFault, Timeline,
         },
         limits::DIAGNOSTICS_MAX,
         words::spell_name,
@@ -94,7 +94,7 @@ fn ignored_faults(timeline: &Timeline) -> Vec<NoEffect> {
                 (cast.lock(*lock), of_lock(*fault, *lock, split.contains(lock), timeline))
             }
             Statement::StoreFault(store, fault) => {
-                (cast.store(*store), of_store(*fault, &timeline.stores[store.index()]))
+                (cast.store(*store), of_store(*fault, *store, timeline))
             }
             _ => continue,
         };
@@ -153,7 +153,14 @@ fn of_lock(
     }
 }
 
-fn of_store(fault: StoreFault, store: &StoreSpec) -> Option<IgnoredFault> {
+fn of_store(fault: StoreFault, id: StoreId, timeline: &Timeline) -> Option<IgnoredFault> {
+    if let StoreFault::Delete { row } | StoreFault::Collect { row: Some(row) } = fault
+        && is_unused(id, row, timeline)
+    {
+        return Some(IgnoredFault::UnusedRow);
+    }
+
+    let store = &timeline.stores[id.index()];
     let forgets_watermarks = match fault {
         StoreFault::Collect { .. } => true,
         StoreFault::Restart => store.volatile,
@@ -165,4 +172,25 @@ fn of_store(fault: StoreFault, store: &StoreSpec) -> Option<IgnoredFault> {
     // This store has keys in place of a watermark, so its author can only mean those.
     let has_only_keys = store.policy.value == Policy::KeyOnce;
     (forgets_watermarks && has_only_keys).then_some(IgnoredFault::ForgettingKeys)
+}
+
+/// Whether clients write to a store, but this row neither holds anything nor shares a watermark with theirs.
+fn is_unused(store: StoreId, row: RowId, timeline: &Timeline) -> bool {
+    let spec = &timeline.stores[store.index()];
+    let has_value = spec.data.iter().any(|(filled, _)| *filled == row);
+    let is_read_or_raised = timeline.lines.iter().any(|line| match line.statement {
+        Statement::Do(
+            _,
+            Action::Read { store: target, row: own, .. }
+            | Action::Raise { store: target, row: own, .. },
+        ) => target == store && own == row,
+        _ => false,
+    });
+    let has_writes =
+        timeline.lines.iter().flat_map(Line::written_rows).any(|(target, _)| target == store);
+    has_writes
+        && spec.scope != Scope::Shared
+        && !has_value
+        && !is_read_or_raised
+        && !timeline.writes_to(store, row)
 }

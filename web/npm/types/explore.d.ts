@@ -24,7 +24,7 @@ export type Explored = {
     /** The harm that isn't in `broken`: what the text allows, what comes on top of a missed goal, and a timeline's clients that wait in vain. */ harm: Array<Example>,
     /** For a broken timeline, the order that works and differs least: one step happens earlier or later. */ near: NearOrder | undefined,
     /** If asked for, a change of the text after which it's safe in every order, such as a token check, `min 0` or an idempotency key. A timeline becomes a program if the change needs a condition. `undefined` if none was found. */ fix: TextChange | undefined,
-    /** If the reason is `"unused-read"`: the text in which the writes depend on what was read, and something can go wrong. */ fromRead: TextChange | undefined,
+    /** If nothing can go wrong only as long as no write is computed from a read: the text in which they are. */ fromRead: TextChange | undefined,
     /** If the timeline leaves something open: the same as a program, with a comment where something is missing. */ program: TextChange | undefined,
     /** Causes, such as tokens that go backward. They do no harm by themselves. */ possible: Array<Example>,
     /** What the answer relies on. */ assumed: Array<Words>,

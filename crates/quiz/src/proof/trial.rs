@@ -207,10 +207,11 @@ impl Trial {
 
     fn flaw_of_claim(&self, ruled_out: &[Problem]) -> Option<Flaw> {
         if let Some(harm) = self.report.unallowed_harm().next() {
+            let name = harm.problem.as_text();
             let Words { zh, en } = Words::of(|lang| wording::report::finding(harm, lang));
             let message = bilingual!(
-                zh: "目标或`property`成立，可这段证明会出别的问题：请把同事说的话写全，或者删掉和它无关的步骤。{zh}",
-                en: "the goals or the `property` hold, but the proof goes wrong in another way: make them say all that the colleague claims, or take out the steps that aren't about that. {en}",
+                zh: "目标或`property`成立，可这段证明会出别的问题：请把同事说的话写全，删掉和它无关的步骤，或者加上`allow {name}`。{zh}",
+                en: "the goals or the `property` hold, but the proof goes wrong in another way: make them say all that the colleague claims, take out the steps that aren't about that, or add `allow {name}`. {en}",
             );
             return Some(Flaw::unproved(
                 Spot::Whole,

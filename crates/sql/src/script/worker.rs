@@ -144,8 +144,18 @@ pub(crate) fn is_misspelt_worker_line(remark: &Token, known: &[Worker]) -> bool 
     let words = list.split(|sign: char| !sign.is_alphanumeric() && !"_-".contains(sign));
     let names: Vec<_> =
         words.filter(|word| word.contains(char::is_alphanumeric) && *word != "and").collect();
-    let has_new_name =
-        names.iter().any(|name| known.iter().all(|worker| !worker.name.eq_ignore_ascii_case(name)));
+    let is_new = |name: &&str| known.iter().all(|worker| !worker.name.eq_ignore_ascii_case(name));
+    // `-- worker C, the reaper` goes on as a sentence, but there's no C that it could be a remark about.
+    let is_capital = |name: &&str| {
+        name.len() == 1 && name.starts_with(|letter: char| letter.is_ascii_uppercase())
+    };
+    if keyword.eq_ignore_ascii_case(WORKER)
+        && names.first().is_some_and(|name| is_capital(name) && is_new(name))
+    {
+        return true;
+    }
+
+    let has_new_name = names.iter().any(is_new);
     let has_values = corrected.iter().flatten().flatten().any(|worker| !worker.values.is_empty());
     has_new_name && (has_values || names.into_iter().all(is_label))
 }

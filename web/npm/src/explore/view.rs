@@ -40,7 +40,7 @@ pub struct ExploredView<'a> {
     /// If asked for, a change of the text after which it's safe in every order, such as a token check, `min 0` or an
     /// idempotency key. A timeline becomes a program if the change needs a condition. `undefined` if none was found.
     fix: Option<ChangeView<'a>>,
-    /// If the reason is `"unused-read"`: the text in which the writes depend on what was read, and something can go wrong.
+    /// If nothing can go wrong only as long as no write is computed from a read: the text in which they are.
     from_read: Option<ChangeView<'a>>,
     /// If the timeline leaves something open: the same as a program, with a comment where something is missing.
     program: Option<ChangeView<'a>>,
@@ -143,7 +143,7 @@ impl<'a> ExploredView<'a> {
                 text: &it.text,
                 sentence: Words::of(|lang| wording::remedy(it, &report.cast, lang)),
             }),
-            from_read: report.unused_read.as_ref().map(|unused| ChangeView {
+            from_read: report.from_read.as_ref().map(|unused| ChangeView {
                 text: &unused.text,
                 sentence: Words::of(wording::from_read),
             }),
