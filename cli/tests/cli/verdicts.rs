@@ -61,7 +61,7 @@ fn every_case_gets_the_verdict_in_its_name() {
             Some("holds" | "right") => &[0],
             Some("broken") => &[1],
             Some("refused" | "says") => &[1, 2, 4],
-            _ => panic!("{path} names no verdict"),
+            _ => unreachable!("{path} names no verdict"),
         };
 
         let commands: &[&str] =
