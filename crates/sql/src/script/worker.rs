@@ -145,13 +145,9 @@ pub(crate) fn is_misspelt_worker_line(remark: &Token, known: &[Worker]) -> bool 
     let names: Vec<_> =
         words.filter(|word| word.contains(char::is_alphanumeric) && *word != "and").collect();
     let is_new = |name: &&str| known.iter().all(|worker| !worker.name.eq_ignore_ascii_case(name));
-    // `-- worker C, the reaper` goes on as a sentence, but there's no C that it could be a remark about.
-    let is_capital = |name: &&str| {
-        name.len() == 1 && name.starts_with(|letter: char| letter.is_ascii_uppercase())
-    };
-    if keyword.eq_ignore_ascii_case(WORKER)
-        && names.first().is_some_and(|name| is_capital(name) && is_new(name))
-    {
+    // `-- worker C, the reaper` introduces a worker, unlike `-- worker C would come too late`.
+    let introduces = |name: &str| name.len() == 1 && is_label(name) && is_new(&name);
+    if rest.split_once([',', '，']).is_some_and(|(name, _)| introduces(name)) {
         return true;
     }
 

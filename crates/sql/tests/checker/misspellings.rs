@@ -39,7 +39,6 @@ fn a_near_miss_of_a_workers_line_is_a_mistake() {
         "-- worker C and D",
         "-- worker C (the reaper)",
         "-- worker C, the reaper",
-        "-- worker C does the cleanup",
         "--- worker C",
         "# worker C",
         "/* worker C: id = 7 */",
