@@ -8,9 +8,7 @@ use super::{
 };
 use crate::{
     explore::{
-        example::{
-            Discovery, Example, Found, Wanted, find, with_missed_goal, without_unfinished_goals,
-        },
+        example::{Discovery, Example, Found, Wanted, find, with_finished_goals, with_missed_goal},
         findings::{Answer, Bound, Finding, Problem, Reason, Report, Subject, risks},
         model::{ModelProperty, PropertySet, World},
         scenario::harms_by_being_slow,
@@ -200,12 +198,13 @@ impl<'e> Evidence<'e> {
 
     /// The finding of a property that is shown. If no search has an example of it, the text's own run is one.
     fn finding(&self, property: ModelProperty) -> Finding {
-        let text = match self.example(property) {
-            Some(example) if property == ModelProperty::GoalMissed => example.text.clone(),
-            Some(example) => without_unfinished_goals(&example.text),
-            None => self.subject.own.text().to_owned(),
-        };
-        let text = with_missed_goal(&text);
+        let example = self.example(property);
+        let mut text = example.map_or(self.subject.own.text(), |example| &example.text).to_owned();
+        // Fitting the goals takes another run of the example, which most texts don't need.
+        if !self.subject.scenario.timeline.goals.is_empty() {
+            let is_cut_short = example.is_some() && property != ModelProperty::GoalMissed;
+            text = if is_cut_short { with_finished_goals(&text) } else { with_missed_goal(&text) };
+        }
         Finding { problem: problem(property, &text), text }
     }
 

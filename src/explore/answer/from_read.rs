@@ -25,6 +25,11 @@ pub(super) struct WithFromRead {
     pub(super) text: String,
 }
 
+/// Whether any write sets a value without `from read`. That's much quicker to find out than [`with_from_read`].
+pub(super) fn has_blind_write(scenario: &Scenario) -> bool {
+    scenario.steps.iter().filter_map(Step::write).any(|write| !write.adds && !write.from_read)
+}
+
 /// The text with `from read` in each write that sets a value after one of these reads. `None` if there's no such write.
 pub(super) fn with_from_read(parsed: &Parsed, reads: Reads) -> Option<WithFromRead> {
     let scenario = Subject::new(parsed)?.scenario;

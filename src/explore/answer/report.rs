@@ -3,7 +3,7 @@
 use super::{
     decide::decide,
     explorer::{Explorer, Scope},
-    from_read::{Reads, WithFromRead, with_from_read},
+    from_read::{Reads, WithFromRead, has_blind_write, with_from_read},
 };
 use crate::{
     explore::{
@@ -36,11 +36,14 @@ impl Explorer {
         parsed: &Parsed,
         progress: &mut dyn FnMut(u32) -> ControlFlow<()>,
     ) -> Option<Report> {
-        let report = self.report_as_written(parsed, progress)?;
+        let subject = self.subject(parsed)?;
+        let report = self.report_as_written(&subject, progress);
+
         // Any other reason already tells the author what to repair first.
         let may_hide_lost_update =
             report.answer == Answer::Safe || report.reason == Some(Reason::NoLateWrite);
-        if may_hide_lost_update && self.scope == Scope::Design {
+        if may_hide_lost_update && self.scope == Scope::Design && has_blind_write(&subject.scenario)
+        {
             return Some(self.also_with_from_read(report, parsed, progress));
         }
         Some(report)
@@ -92,7 +95,7 @@ impl Explorer {
         progress: &mut Progress,
     ) -> Option<(Report, Option<FromRead>)> {
         let WithFromRead { read_line, text } = with_from_read(parsed, reads)?;
-        let report = self.report_as_written(&parse(&text), progress)?;
+        let report = self.report_as_written(&self.subject(&parse(&text))?, progress);
         let from_read = report.broken.first().map(|first| FromRead {
             line: read_line,
             text,
@@ -101,16 +104,15 @@ impl Explorer {
         Some((report, from_read))
     }
 
-    fn report_as_written(self, parsed: &Parsed, progress: &mut Progress) -> Option<Report> {
-        let subject = self.subject(parsed)?;
-        let report = decide(&subject, self, progress);
+    fn report_as_written(self, subject: &Subject, progress: &mut Progress) -> Report {
+        let report = decide(subject, self, progress);
 
         let lacks_example =
             report.answer == Answer::Stopped && report.bounds.contains(&Bound::Unconfirmed);
-        if lacks_example && let Some(broken) = self.broken_at_other_scale(&subject, progress) {
-            return Some(broken);
+        if lacks_example && let Some(broken) = self.broken_at_other_scale(subject, progress) {
+            return broken;
         }
-        Some(report)
+        report
     }
 
     /// Times near a millisecond or a day leave no room for an example. The same text may have one at another scale.

@@ -7,9 +7,9 @@ use crate::{
     timeline::{ast::Timeline, parse, spell_name},
 };
 
-/// The example without the goals that it doesn't get to. An example of harm ends as soon as the harm is done, so it may
+/// The example with only the goals that it gets to. An example of harm ends as soon as the harm is done, so it may
 /// miss a `finally` goal that the whole run meets, or end before anybody has written a goal's row.
-pub(crate) fn without_unfinished_goals(example: &str) -> String {
+pub(crate) fn with_finished_goals(example: &str) -> String {
     let timeline = parse(example).timeline;
     let missed = run(&timeline).missed_goals;
     let mut unfinished: Vec<u32> = timeline.unwritten_goals().map(|goal| goal.line).collect();
@@ -17,7 +17,9 @@ pub(crate) fn without_unfinished_goals(example: &str) -> String {
         unfinished.extend(timeline.goals.iter().filter(|goal| !goal.always).map(|goal| goal.line));
     }
     let lines = (0..).zip(example.split_inclusive('\n'));
-    lines.filter(|(number, _)| !unfinished.contains(number)).map(|(_, line)| line).collect()
+    let text: String =
+        lines.filter(|(number, _)| !unfinished.contains(number)).map(|(_, line)| line).collect();
+    if missed.iter().any(|missed| missed.goal.always) { with_missed_goal(&text) } else { text }
 }
 
 /// The example, with an `expect` line for the value that misses a goal. That marks it as a counterexample, which

@@ -37,6 +37,6 @@ mod timing;
 pub(super) use confirm::{Example, confirmed_example};
 pub(super) use discovery::Discovery;
 pub(super) use find::{Found, Wanted, find};
-pub(super) use goals::{with_missed_goal, without_unfinished_goals};
+pub(super) use goals::{with_finished_goals, with_missed_goal};
 pub(super) use near::near;
 pub(super) use simplest::simplest;

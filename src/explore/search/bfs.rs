@@ -182,9 +182,20 @@ where
     ) {
         self.violated |= violated;
         if violated.intersects(self.wanted) {
-            let mut path = self.visited.path_to(state);
-            path.extend(action);
-            self.wanted -= (self.on_discovery)(self.model, violated & self.wanted, &path);
+            self.discover(violated & self.wanted, state, action);
         }
+    }
+
+    /// Hands a counterexample to the caller. That's rare, so it's kept out of the search's inner loop.
+    #[cold]
+    fn discover(
+        &mut self,
+        violated: EnumSet<M::Property>,
+        state: StateId,
+        action: Option<M::Action>,
+    ) {
+        let mut path = self.visited.path_to(state);
+        path.extend(action);
+        self.wanted -= (self.on_discovery)(self.model, violated, &path);
     }
 }
