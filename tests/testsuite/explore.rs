@@ -132,7 +132,7 @@ fn what_overtakes_a_write_in_the_timeline_may_do_so_in_every_order() {
 fn an_answer_says_if_it_depends_on_what_writes_are_made_from() {
     let text = [SCENE, &OLD_READ.replace(" from read", "")].concat();
     let report = tried(&text, Options::default());
-    assert_eq!(report.answer, Answer::NothingToBreak);
+    assert_eq!(report.answer, Answer::Safe);
     assert_eq!(report.from_read.map(|unused| unused.text), Some([SCENE, OLD_READ].concat()));
 }
 

@@ -52,7 +52,7 @@ test("an answer that depends on what writes are made from says so, and offers to
   await paste(text, `lock L\nstore S  accepts token >= seen\n${lines("A", 0)}${lines("B", 1)}`);
   await root.getByRole("button", { name: WORDS.en.inLab }).click();
   const { all, said } = panel(page, "en");
-  await expect(said).toHaveAttribute("data-answer", "unproved");
+  await expect(said).toHaveAttribute("data-answer", "safe");
   await expect(root.locator(".fl-proved")).toBeHidden();
   await all.getByRole("button", { name: "Add it and check again" }).click();
   await expect(said).toHaveAttribute("data-answer", "broken");

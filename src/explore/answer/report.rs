@@ -59,8 +59,10 @@ impl Explorer {
         let searched = report.states;
         let progress = &mut |states: u32| progress(states.saturating_add(searched));
 
-        // A read that nothing uses is a slip, so the design is safe only if it holds both ways.
-        match self.report_with_from_read(parsed, Reads::Unused, progress) {
+        // A program says all that its workers do, so a read that nothing uses is a slip. It has to hold both ways.
+        let both_ways =
+            report.is_program.then(|| self.report_with_from_read(parsed, Reads::Unused, progress));
+        match both_ways.flatten() {
             Some((_, Some(from_read))) => {
                 let reason = Some(Reason::UnusedRead);
                 return Report {
@@ -76,7 +78,7 @@ impl Explorer {
             _ => {}
         }
 
-        // A read that a condition tests has its purpose, so the design is taken as it's written, with a caveat.
+        // A condition's read has its purpose, and a timeline's may only show a value. Those are taken as they're written.
         if let Some((_, Some(from_read))) =
             self.report_with_from_read(parsed, Reads::UnusedOrTested, progress)
         {

@@ -18,8 +18,7 @@ pub enum Caveat {
     GoalsHold(Vec<Problem>),
     /// The only harm is that jobs without a name overlap, which no lease prevents if pauses can be long.
     OnlyOverlap,
-    /// Only a condition uses the read on this line, counted from 0. If a later write were computed from that read, the text
-    /// could go wrong.
+    /// If a later write were computed from the read on this line, counted from 0, the text could go wrong.
     AssumesBlindWrite(u32),
     /// In the first example, a client is denied a lock, and goes on as if it had got it.
     IgnoredDenial {

@@ -58,7 +58,7 @@ pub enum Reason {
     IdleClient,
     /// The simulator ignores one of the text's faults.
     IgnoredFault,
-    /// A value is written after a read that nothing uses, and it would go wrong if that value depended on the read: see
+    /// A program writes a value after a read that nothing uses, and it would go wrong if that value depended on the read: see
     /// [`Report::from_read`].
     UnusedRead,
 }

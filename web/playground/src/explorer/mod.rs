@@ -120,8 +120,10 @@ fn use_found(props: &ExplorerProps, search: &Search, short_pauses: bool) {
     };
     use_effect_with(found, move |found| {
         if let Some(explored) = found {
-            let is_proved =
-                explored.as_ref().is_some_and(|explored| explored.answer == Answer::Safe);
+            // With `from_read`, the proof may be about another story than the reader's.
+            let is_proved = explored.as_ref().is_some_and(|explored| {
+                explored.answer == Answer::Safe && explored.from_read.is_none()
+            });
             let first = explored.as_ref().and_then(|explored| explored.first_example());
             let example = match first {
                 Some(first) => Some(answer::shown(first, None, lang)),
