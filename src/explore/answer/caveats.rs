@@ -33,7 +33,10 @@ pub(super) fn caveats(
     }
 
     let timeline = &world.rules.scenario.timeline;
-    let allowed: Vec<Harm> = Harm::ALL.into_iter().filter(|harm| timeline.allows(*harm)).collect();
+    let mut allowed: Vec<Harm> =
+        Harm::ALL.into_iter().filter(|harm| timeline.allows(*harm)).collect();
+    // A claim can't allow the very harm that it denies.
+    allowed.retain(|harm| report.broken.iter().all(|finding| finding.problem != (*harm).into()));
     if !allowed.is_empty() {
         caveats.push(Caveat::Allowed(allowed));
     }
