@@ -192,7 +192,8 @@ fn in_headline(report: &Report) -> Vec<Finding> {
 #[must_use]
 pub fn other_harm(report: &Report, lang: Lang) -> String {
     let named = in_headline(report);
-    let others = report.broken.iter().chain(&report.harm).filter(|other| !named.contains(other));
+    let others =
+        report.broken.iter().chain(report.unallowed_harm()).filter(|other| !named.contains(other));
     names(&others.cloned().collect::<Vec<_>>(), lang)
 }
 

@@ -206,3 +206,13 @@ fn a_fault_about_a_row_that_nobody_uses_tests_nothing() {
     }
     assert_eq!(Document::parse(&fenced("", FENCE, "S delete")).diagnostics, []);
 }
+
+#[test]
+fn a_fault_of_a_store_or_a_half_that_nobody_uses_tests_nothing() {
+    let story =
+        "A acquire L\nA write \"a\" to S under L\n20s B acquire L\nB write \"b\" to S under L\n";
+    for (unused, fault) in [("store T", "T restore"), ("lock M half of L", "L split")] {
+        let text = format!("lock L\nstore S {FENCE}\n{unused}\n{story}{fault}\n");
+        assert_proves_nothing(&text, "ignored-fault", 7);
+    }
+}

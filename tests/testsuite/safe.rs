@@ -134,6 +134,7 @@ fn a_value_that_is_set_after_an_unused_read_is_tried_both_ways() {
         ("  read\n", "  raise\n  read\n", Answer::Safe),
         ("write \"merged\"", "write +1", Answer::Safe),
         ("write \"merged\"", "if empty: write \"merged\"", Answer::Safe),
+        ("  release\n", "  write \"more\" from read\n", Answer::NothingToBreak),
         ("  release\n", "  read\n  if empty: stop\n", Answer::NothingToBreak),
         (
             "  write \"merged\"",
@@ -207,6 +208,30 @@ fn a_job_breaks_if_the_clocks_of_a_majority_of_nodes_leave_too_little_of_the_lea
         );
         assert_eq!(with_short_pauses(&text).answer, answer, "{text}");
     }
+}
+
+#[test]
+fn a_written_delay_counts_against_a_lease_that_a_jump_has_cut_short() {
+    for (store, write, answer) in [
+        ("", "check then write +1 from read after 8s", Answer::Broken),
+        ("", "write +1 from read delay 8s", Answer::Broken),
+        ("gap 8s", "write +1 from read", Answer::Broken),
+        ("", "write +1 from read delay 2s", Answer::NothingToBreak),
+    ] {
+        let text = format!(
+            "lock L lease 10s\nstore S = 0 {store}\n0s A acquire\n0s A read\n0s A {write}\n\
+             30s B acquire\n30s B read\n30s B write +1 from read\n90s L clock +3s\n"
+        );
+        assert_eq!(with_short_pauses(&text).answer, answer, "{text}");
+    }
+}
+
+#[test]
+fn a_clock_that_is_set_back_after_a_partition_is_not_safe() {
+    let text = "lock L lease 10s\n0s A acquire\n0s A work 30s renewing every 3s while held then release\n\
+                1s A partition from L\n9.5s A heal\n9.6s A clock -3s\n40s B acquire\n40s B work 5s\n";
+    assert_ne!(with_short_pauses(text).answer, Answer::Safe);
+    assert_eq!(with_short_pauses(&text.replace("-3s", "+3s")).answer, Answer::Safe);
 }
 
 #[test]

@@ -27,7 +27,12 @@ pub(super) struct WithFromRead {
 
 /// Whether any write sets a value without `from read`. That's much quicker to find out than [`with_from_read`].
 pub(super) fn has_blind_write(scenario: &Scenario) -> bool {
-    scenario.steps.iter().filter_map(Step::write).any(|write| !write.adds && !write.from_read)
+    scenario.steps.iter().any(is_blind)
+}
+
+/// A store's own `+1` needs no read, so only a value that is set can lack a `from read`.
+fn is_blind(step: &Step) -> bool {
+    step.write().is_some_and(|write| !write.adds && !write.from_read)
 }
 
 /// The text with `from read` in each write that sets a value after one of these reads. `None` if there's no such write.
@@ -70,21 +75,22 @@ fn blind_writes<'s>(
     for (place, op) in script.code.iter().enumerate() {
         let Some(read) = op.statement().map(|step| &scenario.steps[step]) else { continue };
         let Some(&Action::Read { store, row, .. }) = read.action() else { continue };
+        let later = scenario.steps_of(&script.code[place + 1..]);
+        let is_to_row = |step: &&Step| {
+            step.write().is_some_and(|write| write.store == store && write.row == row)
+        };
+        let writes: Vec<&Step> = later.filter(is_to_row).collect();
+
+        // A `from read` that comes after a blind write builds on that write, and not on the read.
         let needs = &script.needs[place + 1];
+        let feeds_a_write = needs.contains(&Need::Row(store, row))
+            && !writes.first().is_some_and(|first| is_blind(first));
         let is_tested = needs.contains(&Need::Value);
-        let feeds_a_write = needs.contains(&Need::Row(store, row));
         if feeds_a_write || (is_tested && reads == Reads::Unused) {
             continue;
         }
-
-        // A store's own `+1` needs no read, so only values that are set count.
-        let sets_row = |step: &&Step| {
-            step.write().is_some_and(|write| {
-                write.store == store && write.row == row && !write.adds && !write.from_read
-            })
-        };
-        let later = scenario.steps_of(&script.code[place + 1..]);
-        blind.extend(later.filter(sets_row).map(|write| BlindWrite { read, write }));
+        let writes = writes.into_iter().filter(|write| is_blind(write));
+        blind.extend(writes.map(|write| BlindWrite { read, write }));
     }
     blind
 }

@@ -10,7 +10,7 @@ use crate::{
     lease::Deadline,
     sim::{Event, EventKind, Task},
     time::Ms,
-    timeline::ast::{Ask, Peer},
+    timeline::ast::{Ask, ClientFault, Peer},
 };
 
 impl Making<'_, '_> {
@@ -86,6 +86,23 @@ impl Making<'_, '_> {
         }
     }
 
+    /// A partition can use up a lease that then expires after the `heal`. That only differs from an expiry during the
+    /// partition if the client sets its clock back in between, and so fails to notice.
+    pub(super) fn use_up_unreachable_leases(&mut self) {
+        let Rules { scenario, options, .. } = self.rules;
+        let actor = &mut self.parts.actors[0];
+        let script = &scenario.scripts[actor.index];
+        let sets_clock_back =
+            |step: &Step| matches!(step.client_fault(), Some(ClientFault::Clock { by_ms: ..0 }));
+        if !options.leases_outlast_pauses() || !scenario.steps_of(&script.code).any(sets_clock_back)
+        {
+            return;
+        }
+        for lock in scenario.locks().filter(|lock| actor.client.is_cut_off(Peer::Lock(*lock))) {
+            actor.worked.insert(lock, scenario.lease(lock));
+        }
+    }
+
     /// Notes when leases began, and how much of them jobs have used.
     pub(super) fn keep_time(&mut self, event: &Event) -> Option<()> {
         let Rules { scenario, options, .. } = self.rules;
@@ -143,23 +160,26 @@ impl RunningLease<'_> {
         sends || !(holder.is_over(scenario) || is_away(holder, lock) || is_blocked)
     }
 
-    /// Whether a jump of the lock's clock has left less of the lease than the holder's jobs and waits may use.
+    /// Whether a jump of the lock's clock has left less of the lease than the holder's jobs, waits and delays may use.
     fn is_cut_too_short_for(&self, holder: &Actor) -> bool {
         let Self { scenario, lock, length } = *self;
         if length >= scenario.lease(lock) || !scenario.has_own_clocks() {
             return false;
         }
+        let steps = || scenario.steps_of(&scenario.scripts[holder.index].code);
         let mut used = holder.worked.get(&lock).copied().unwrap_or_default();
 
         // `worked` is what a watchdog leaves at the end of its job. Before the first renewal, much more can be used: the
         // interval, and whatever the holder did earlier.
         for job in holder.jobs(scenario) {
             let Some(interval) = job.renewing else { continue };
-            let steps = scenario.steps_of(&scenario.scripts[holder.index].code);
-            let all = steps.filter_map(Step::length).fold(Ms::ZERO, Ms::plus);
+            let all = steps().filter_map(Step::length).fold(Ms::ZERO, Ms::plus);
             used = used.max(all.minus(job.length.value).plus(interval.value.min(job.length.value)));
         }
-        used >= length
+
+        // A delay that is short beside the whole lease may be too long for what is left of it.
+        let delays = steps().map(|step| step.written_delay(&scenario.timeline));
+        delays.fold(used, Ms::plus) >= length
     }
 
     /// Whether the holder counts on the lease for longer than it lasts, because its clock is slower than the lock's.

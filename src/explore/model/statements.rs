@@ -37,6 +37,7 @@ impl Making<'_, '_> {
         actor.worker.at += 1;
         actor.has_waited = false;
         self.run(task);
+        self.use_up_unreachable_leases();
         Some(())
     }
 

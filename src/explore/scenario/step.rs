@@ -4,7 +4,8 @@ use crate::{
     ids::{LockId, Value},
     time::Ms,
     timeline::ast::{
-        Action, Ask, AskKind, ClientFault, Job, LockFault, Span, Spanned, Statement, Travel, Write,
+        Action, Ask, AskKind, ClientFault, Job, LockFault, Span, Spanned, Statement, Timeline,
+        Travel, Write,
     },
 };
 
@@ -99,6 +100,18 @@ impl Step {
     /// The length of a job or of a `wait`.
     pub(crate) fn length(&self) -> Option<Ms> {
         self.wait().or(self.job().map(|job| job.length.value))
+    }
+
+    /// How long the text says that the step's request takes: its `after`, its `delay`, and its store's `gap`.
+    pub(crate) fn written_delay(&self, timeline: &Timeline) -> Ms {
+        let after = match self.action() {
+            Some(Action::CheckThenWrite(guarded) | Action::RenewThenWrite(guarded)) => guarded.gap,
+            _ => None,
+        };
+        let travel = self.write().map(|write| write.travel).or(self.ask().map(|ask| ask.travel));
+        let delay = travel.and_then(|travel| travel.delay);
+        let gap = self.write().and_then(|write| timeline.stores[write.store.index()].gap);
+        [after, delay, gap].into_iter().flatten().fold(Ms::ZERO, |sum, time| sum.plus(time.value))
     }
 
     /// Whether it's a job or a `wait`, and no request.

@@ -28,7 +28,7 @@ pub enum NoEffectKind {
 pub enum IgnoredFault {
     /// `L restart`, for a lock that doesn't say what it keeps on disk.
     LockRestart,
-    /// `L split`, for a lock that has no half.
+    /// `L split`, for a lock without a half that a client asks.
     SplitWithoutHalf,
     /// `L heal`, for a lock that is never split.
     HealWithoutSplit,
@@ -38,4 +38,6 @@ pub enum IgnoredFault {
     ForgettingKeys,
     /// `S delete` or `S collect row X`, about a row that holds nothing and that no client uses.
     UnusedRow,
+    /// Any fault of a store that holds nothing and that no client uses.
+    UnusedStore,
 }

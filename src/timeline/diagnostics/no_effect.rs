@@ -28,8 +28,8 @@ pub(crate) fn no_effect_message(kind: NoEffectKind, name: &str, lang: Lang) -> [
         ],
         IgnoredFault::SplitWithoutHalf => [
             say!(lang,
-                zh: "“{name} split”不起作用：没有哪把锁是{name}的另一半",
-                en: "`{name} split` does nothing: no lock is a half of {name}"),
+                zh: "“{name} split”不起作用：没有哪个客户端向{name}的另一半申请锁",
+                en: "`{name} split` does nothing: no client asks a half of {name} for the lock"),
             say!(lang,
                 zh: "先声明另一半，例如“lock L2 half of L”。再写“L split”，并让一个客户端“acquire L2”",
                 en: "declare the other side, as in `lock L2 half of L`; then write `L split`, and let one client `acquire L2`"),
@@ -49,6 +49,14 @@ pub(crate) fn no_effect_message(kind: NoEffectKind, name: &str, lang: Lang) -> [
             say!(lang,
                 zh: "写断网的那个客户端，或者在前面加一行“{name} partition”。暂停和崩溃不靠heal结束",
                 en: "name the client that is cut off, or add `{name} partition` before it; `heal` doesn't end a pause or a crash"),
+        ],
+        IgnoredFault::UnusedStore => [
+            say!(lang,
+                zh: "这个故障不起作用：没有哪个客户端用到{name}",
+                en: "this fault does nothing: no client uses {name}"),
+            say!(lang,
+                zh: "写客户端写入的那个存储，或者让一次写入发往它：“to {name}”",
+                en: "name the store that the clients write to, or send a write there with `to {name}`"),
         ],
         IgnoredFault::UnusedRow => [
             say!(lang,

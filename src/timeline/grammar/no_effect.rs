@@ -83,6 +83,7 @@ fn ignored_faults(timeline: &Timeline) -> Vec<NoEffect> {
         }
     }
 
+    let used = used_rows(timeline);
     let cast = &timeline.cast;
     let mut found = Vec::new();
     for line in &timeline.lines {
@@ -94,7 +95,7 @@ fn ignored_faults(timeline: &Timeline) -> Vec<NoEffect> {
                 (cast.lock(*lock), of_lock(*fault, *lock, split.contains(lock), timeline))
             }
             Statement::StoreFault(store, fault) => {
-                (cast.store(*store), of_store(*fault, *store, timeline))
+                (cast.store(*store), of_store(*fault, *store, &used, timeline))
             }
             _ => continue,
         };
@@ -136,7 +137,10 @@ fn of_lock(
             (!is_modelled).then_some(IgnoredFault::LockRestart)
         }
         LockFault::Split => {
-            let has_half = timeline.locks.iter().any(|other| other.half_of == Some(lock));
+            let is_half = |other: LockId| timeline.locks[other.index()].half_of == Some(lock);
+            let has_half = timeline.lines.iter().any(|line| {
+                matches!(&line.statement, Statement::Do(_, Action::Ask(ask)) if is_half(ask.lock))
+            });
             let is_survived = has_log && lock == whole;
             (!has_half && !is_survived).then_some(IgnoredFault::SplitWithoutHalf)
         }
@@ -153,9 +157,17 @@ fn of_lock(
     }
 }
 
-fn of_store(fault: StoreFault, id: StoreId, timeline: &Timeline) -> Option<IgnoredFault> {
+fn of_store(
+    fault: StoreFault,
+    id: StoreId,
+    used: &UsedRows,
+    timeline: &Timeline,
+) -> Option<IgnoredFault> {
+    if is_unused_store(id, used, timeline) {
+        return Some(IgnoredFault::UnusedStore);
+    }
     if let StoreFault::Delete { row } | StoreFault::Collect { row: Some(row) } = fault
-        && is_unused(id, row, timeline)
+        && is_unused_row(id, row, used, timeline)
     {
         return Some(IgnoredFault::UnusedRow);
     }
@@ -174,23 +186,39 @@ fn of_store(fault: StoreFault, id: StoreId, timeline: &Timeline) -> Option<Ignor
     (forgets_watermarks && has_only_keys).then_some(IgnoredFault::ForgettingKeys)
 }
 
-/// Whether clients write to a store, but this row neither holds anything nor shares a watermark with theirs.
-fn is_unused(store: StoreId, row: RowId, timeline: &Timeline) -> bool {
+/// Whether clients use other stores, but this one holds nothing, keeps no lock, and gets no request.
+fn is_unused_store(store: StoreId, used: &UsedRows, timeline: &Timeline) -> bool {
+    let spec = &timeline.stores[store.index()];
+    let is_behind_gateway = timeline
+        .stores
+        .iter()
+        .any(|other| other.forwards.is_some_and(|forward| forward.to == store));
+    let has_purpose = !spec.data.is_empty() || spec.keeps.is_some() || is_behind_gateway;
+    !has_purpose && !used.is_empty() && used.iter().all(|(target, _)| *target != store)
+}
+
+/// Whether clients use a store, but this row neither holds anything nor shares a watermark with theirs.
+fn is_unused_row(store: StoreId, row: RowId, used: &UsedRows, timeline: &Timeline) -> bool {
     let spec = &timeline.stores[store.index()];
     let has_value = spec.data.iter().any(|(filled, _)| *filled == row);
-    let is_read_or_raised = timeline.lines.iter().any(|line| match line.statement {
-        Statement::Do(
+    let is_used = used.contains(&(store, row)) || timeline.writes_to(store, row);
+    let has_requests = used.iter().any(|(target, _)| *target == store);
+    has_requests && spec.scope != Scope::Shared && !has_value && !is_used
+}
+
+/// The rows that clients write, read or raise.
+type UsedRows = BTreeSet<(StoreId, RowId)>;
+
+fn used_rows(timeline: &Timeline) -> UsedRows {
+    let mut used: UsedRows = timeline.lines.iter().flat_map(Line::written_rows).collect();
+    for line in &timeline.lines {
+        if let Statement::Do(
             _,
-            Action::Read { store: target, row: own, .. }
-            | Action::Raise { store: target, row: own, .. },
-        ) => target == store && own == row,
-        _ => false,
-    });
-    let has_writes =
-        timeline.lines.iter().flat_map(Line::written_rows).any(|(target, _)| target == store);
-    has_writes
-        && spec.scope != Scope::Shared
-        && !has_value
-        && !is_read_or_raised
-        && !timeline.writes_to(store, row)
+            Action::Read { store, row, .. } | Action::Raise { store, row, .. },
+        ) = line.statement
+        {
+            used.insert((store, row));
+        }
+    }
+    used
 }

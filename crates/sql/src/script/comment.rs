@@ -13,8 +13,8 @@ pub(crate) const ENDS_JOB: &str = "ends the job";
 const LONGEST_PAUSE: &str = "longest pause";
 
 /// Words that are one slip away from ours, and that a remark may well mean, as in `-- no clock`.
-const OTHER_WORDS: [&str; 9] =
-    ["block", "clock", "ever", "flock", "makes", "newer", "now", "sends", "worked"];
+const OTHER_WORDS: [&str; 10] =
+    ["block", "clock", "ever", "flock", "luck", "makes", "newer", "now", "sends", "worked"];
 
 /// The spellings of each unit of time, and its milliseconds.
 const UNITS: [(&[&str], u32); 5] = [
