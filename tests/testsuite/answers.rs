@@ -270,7 +270,10 @@ fn an_order_that_is_hard_to_time_needs_only_more_states() {
         let small = with(text, Options { states_max: 1_000, ..Options::default() });
         assert_eq!(small.answer, Answer::Stopped);
         assert!(!small.bounds.contains(&Bound::Unconfirmed));
-        assert_eq!(tried(text).answer, right);
+        // The first text splits a lock whose half nobody asks. Only a design's answer would stop at that.
+        let explorer = Explorer::new(Options::default()).for_exercise();
+        let report = explorer.report(&parse(text), &mut |_| ControlFlow::Continue(()));
+        assert_eq!(report.map(|report| report.answer), Some(right));
     }
 }
 

@@ -154,7 +154,7 @@ fn a_counter_that_restarts_under_a_free_lock_keeps_its_headline_and_proves_nothi
 #[test]
 fn only_the_whole_lock_splits_and_heals() {
     for faults in ["M split", "L split\nM heal"] {
-        let warning = only_warning(&format!("lock L\nlock M half of L\n{faults}"));
+        let warning = only_warning(&format!("lock L\nlock M half of L\nA acquire M\n{faults}"));
         assert_eq!(warning.code().as_text(), "ignored-fault");
     }
 }
