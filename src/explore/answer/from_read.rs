@@ -4,9 +4,9 @@
 use crate::{
     explore::{
         findings::Subject,
-        scenario::{Need, Scenario, Script, Step},
+        scenario::{Scenario, Step},
     },
-    timeline::{Parsed, ast::Action, editor::append_to_line},
+    timeline::{Parsed, editor::append_to_line},
 };
 
 /// The reads after which a write is in doubt.
@@ -27,25 +27,23 @@ pub(super) struct WithFromRead {
 
 /// Whether any write sets a value without `from read`. That's much quicker to find out than [`with_from_read`].
 pub(super) fn has_blind_write(scenario: &Scenario) -> bool {
-    scenario.steps.iter().any(is_blind)
-}
-
-/// A store's own `+1` needs no read, so only a value that is set can lack a `from read`.
-fn is_blind(step: &Step) -> bool {
-    step.write().is_some_and(|write| !write.adds && !write.from_read)
+    scenario.steps.iter().any(Step::is_blind_write)
 }
 
 /// The text with `from read` in each write that sets a value after one of these reads. `None` if there's no such write.
 pub(super) fn with_from_read(parsed: &Parsed, reads: Reads) -> Option<WithFromRead> {
     let scenario = Subject::new(parsed)?.scenario;
-    let blind_writes =
-        scenario.scripts.iter().flat_map(|script| blind_writes(&scenario, script, reads));
     let mut read_lines = Vec::new();
     let mut ends = Vec::new();
-    for BlindWrite { read, write } in blind_writes {
-        if let Some(end) = end_of_write(parsed, &scenario, write.line) {
-            read_lines.push(read.line);
-            ends.push(end);
+    for usage in scenario.reads() {
+        if usage.is_passed_on || (usage.is_tested && reads == Reads::Unused) {
+            continue;
+        }
+        for write in usage.writes.iter().filter(|write| write.is_blind_write()) {
+            if let Some(end) = end_of_write(parsed, &scenario, write.line) {
+                read_lines.push(usage.read.line);
+                ends.push(end);
+            }
         }
     }
 
@@ -58,41 +56,6 @@ pub(super) fn with_from_read(parsed: &Parsed, reads: Reads) -> Option<WithFromRe
         text.insert_str(end as usize, " from read");
     }
     Some(WithFromRead { read_line, text })
-}
-
-/// A write that sets a row's value, and an earlier read of that row.
-struct BlindWrite<'s> {
-    read: &'s Step,
-    write: &'s Step,
-}
-
-fn blind_writes<'s>(
-    scenario: &'s Scenario,
-    script: &'s Script,
-    reads: Reads,
-) -> Vec<BlindWrite<'s>> {
-    let mut blind = Vec::new();
-    for (place, op) in script.code.iter().enumerate() {
-        let Some(read) = op.statement().map(|step| &scenario.steps[step]) else { continue };
-        let Some(&Action::Read { store, row, .. }) = read.action() else { continue };
-        let later = scenario.steps_of(&script.code[place + 1..]);
-        let is_to_row = |step: &&Step| {
-            step.write().is_some_and(|write| write.store == store && write.row == row)
-        };
-        let writes: Vec<&Step> = later.filter(is_to_row).collect();
-
-        // A `from read` that comes after a blind write builds on that write, and not on the read.
-        let needs = &script.needs[place + 1];
-        let feeds_a_write = needs.contains(&Need::Row(store, row))
-            && !writes.first().is_some_and(|first| is_blind(first));
-        let is_tested = needs.contains(&Need::Value);
-        if feeds_a_write || (is_tested && reads == Reads::Unused) {
-            continue;
-        }
-        let writes = writes.into_iter().filter(|write| is_blind(write));
-        blind.extend(writes.map(|write| BlindWrite { read, write }));
-    }
-    blind
 }
 
 /// Where `from read` goes in the line of a write. `None` for a write that `-> storage accepts` only implies.

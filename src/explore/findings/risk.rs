@@ -7,7 +7,7 @@ use crate::{
         scenario::{Scenario, Step},
     },
     ids::{ClientId, LockId, RowId, StoreId, Value},
-    program::{Condition, Op},
+    program::Op,
     run::Run,
     sim::EventKind,
     store::Policy,
@@ -44,7 +44,7 @@ pub(crate) fn risks(world: &World, run: &Run) -> Risks {
         problems: all.filter(|problem| work.risks(*problem)).collect(),
         impossible_goal: goals.iter().find(|goal| !work.may_meet(goal)).map(|goal| goal.line),
         rejected_writer: writers.find(|client| !world.coverage.has_written(scenario, *client)),
-        unused_read: scenario.scripts.iter().find_map(|script| unused_read(scenario, &script.code)),
+        unused_read: unused_read(scenario),
     }
 }
 
@@ -355,24 +355,15 @@ fn releases(action: &Action) -> bool {
     }
 }
 
-/// The first plain read that no later `if`, `from read`, `min` or cache depends on.
-fn unused_read(scenario: &Scenario, code: &[Op]) -> Option<u32> {
-    code.iter().enumerate().find_map(|(place, op)| {
-        let step = &scenario.steps[op.statement()?];
-        let Action::Read { store, row, how: ReadHow::Plain, .. } = *step.action()? else {
-            return None;
-        };
-
-        let later = &code[place + 1..];
-        let is_tested =
-            |op: &Op| matches!(op, Op::Unless(Condition::Value(_) | Condition::Empty, _));
-        let uses = |step: &Step| match step.write() {
-            Some(write) => {
-                (write.store, write.row) == (store, row) && (write.from_read || write.min.is_some())
-            }
-            None => matches!(step.action(), Some(Action::Read { how: ReadHow::Cache, .. })),
-        };
-        let is_used = later.iter().any(is_tested) || scenario.steps_of(later).any(uses);
-        (!is_used).then_some(step.line)
-    })
+/// The line of the first plain read that changes nothing about what its client does. Before a write with `min`, the store's
+/// own check stands in for the client's.
+fn unused_read(scenario: &Scenario) -> Option<u32> {
+    let has_limit = |step: &&Step| step.write().is_some_and(|write| write.min.is_some());
+    let unused = scenario.reads().find(|usage| {
+        let is_plain =
+            matches!(usage.read.action(), Some(Action::Read { how: ReadHow::Plain, .. }));
+        let is_used = usage.is_tested || usage.is_passed_on || usage.writes.iter().any(has_limit);
+        is_plain && !is_used
+    });
+    Some(unused?.read.line)
 }

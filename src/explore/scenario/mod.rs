@@ -8,13 +8,14 @@ mod of_program;
 mod of_timeline;
 mod options;
 pub(super) mod print;
+mod reads;
 mod relax;
 mod retries;
 mod scaled;
 mod step;
 mod unanswered;
 
-pub(super) use build::{Scenario, Script, since_last_renewal};
+pub(super) use build::{Scenario, since_last_renewal};
 pub use fault_kind::FaultKind;
 pub(super) use fault_kind::FaultKinds;
 pub(super) use needs::Need;

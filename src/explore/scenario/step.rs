@@ -88,6 +88,11 @@ impl Step {
         }
     }
 
+    /// Whether it sets a value without `from read`. A store's own `+1` needs no read, so that is no blind write.
+    pub(crate) fn is_blind_write(&self) -> bool {
+        self.write().is_some_and(|write| !write.adds && !write.from_read)
+    }
+
     pub(crate) fn job(&self) -> Option<&Job> {
         if let Action::Work(job) = self.action()? { Some(job) } else { None }
     }
