@@ -2,7 +2,10 @@
 
 use crate::{orders::check_all, short};
 use fencelab::{
-    explore::{Answer, Caveat, Explorer, Options, Problem, Reason, Report},
+    explore::{
+        Answer, Caveat, Explorer, Options, Problem, Reason, Report,
+        game::{Stake, Terms},
+    },
     timeline::{ast::Property, parse},
     wording::{self, Lang},
 };
@@ -101,6 +104,14 @@ fn a_missed_goal_leads_the_answer_and_no_line_allows_it() {
         let report = report(&text);
         assert_eq!((report.broken[0].problem, report.harm[0].problem), (Problem::Goal(0), LOST));
     }
+}
+
+#[test]
+fn a_claim_does_not_call_the_harm_that_refutes_it_allowed() {
+    let stake = Stake::Property(Property::AcknowledgedWriteLost);
+    let explorer = Explorer::for_claim(&Terms::new(stake, false, Vec::new()), 20_000);
+    let report = report_by(explorer, &format!("{HIDDEN_HARM}allow acknowledged-write-lost\n"));
+    assert_eq!((report.answer, report.caveats), (Answer::Broken, Vec::new()));
 }
 
 #[test]

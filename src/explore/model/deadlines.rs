@@ -86,16 +86,20 @@ impl Making<'_, '_> {
         }
     }
 
-    /// A partition can use up a lease that then expires after the `heal`. That only differs from an expiry during the
-    /// partition if the client sets its clock back in between, and so fails to notice.
+    /// Counts a lease as used up once its holder is cut off, so that it can still expire after the `heal`.
+    ///
+    /// Other clients would see the same if it expired during the partition, which the search tries anyway. So this is needed
+    /// only for a holder that sets its clock back, and then misses the expiry.
     pub(super) fn use_up_unreachable_leases(&mut self) {
         let Rules { scenario, options, .. } = self.rules;
         let actor = &mut self.parts.actors[0];
         let script = &scenario.scripts[actor.index];
+        if !script.has_faults || !options.leases_outlast_pauses() {
+            return;
+        }
         let sets_clock_back =
             |step: &Step| matches!(step.client_fault(), Some(ClientFault::Clock { by_ms: ..0 }));
-        if !options.leases_outlast_pauses() || !scenario.steps_of(&script.code).any(sets_clock_back)
-        {
+        if !scenario.steps_of(&script.code).any(sets_clock_back) {
             return;
         }
         for lock in scenario.locks().filter(|lock| actor.client.is_cut_off(Peer::Lock(*lock))) {

@@ -28,7 +28,7 @@ pub enum NoEffectKind {
 pub enum IgnoredFault {
     /// `L restart`, for a lock that doesn't say what it keeps on disk.
     LockRestart,
-    /// `L split`, for a lock without a half that a client asks.
+    /// `L split`, where no client uses the other half of the lock.
     SplitWithoutHalf,
     /// `L heal`, for a lock that is never split.
     HealWithoutSplit,

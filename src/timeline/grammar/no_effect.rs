@@ -17,7 +17,7 @@ use crate::{
     },
     token::TokenSource,
 };
-use std::collections::BTreeSet;
+use std::{cell::LazyCell, collections::BTreeSet};
 
 /// The lines without an effect, in text order. A program's `workers` act although the timeline has no lines for them.
 pub(super) fn find_no_effect(
@@ -83,7 +83,8 @@ fn ignored_faults(timeline: &Timeline) -> Vec<NoEffect> {
         }
     }
 
-    let used = used_rows(timeline);
+    // Every edit is parsed, and few texts have a fault of a store.
+    let used = LazyCell::new(|| used_rows(timeline));
     let cast = &timeline.cast;
     let mut found = Vec::new();
     for line in &timeline.lines {
@@ -138,11 +139,11 @@ fn of_lock(
         }
         LockFault::Split => {
             let is_half = |other: LockId| timeline.locks[other.index()].half_of == Some(lock);
-            let has_half = timeline.lines.iter().any(|line| {
+            let is_half_in_use = timeline.lines.iter().any(|line| {
                 matches!(&line.statement, Statement::Do(_, Action::Ask(ask)) if is_half(ask.lock))
             });
             let is_survived = has_log && lock == whole;
-            (!has_half && !is_survived).then_some(IgnoredFault::SplitWithoutHalf)
+            (!is_half_in_use && !is_survived).then_some(IgnoredFault::SplitWithoutHalf)
         }
         LockFault::Heal => (!is_split).then_some(IgnoredFault::HealWithoutSplit),
         LockFault::Failover { .. }

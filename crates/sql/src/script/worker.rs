@@ -144,9 +144,10 @@ pub(crate) fn is_misspelt_worker_line(remark: &Token, known: &[Worker]) -> bool 
     let before_dash = rest.split(" -").next().unwrap_or_default();
     let list = before_dash.split([':', '：', '(', '（', '—']).next().unwrap_or_default();
     let words = list.split(|sign: char| !sign.is_alphanumeric() && !"_-".contains(sign));
-    let names: Vec<_> = words
-        .filter(|word| word.contains(char::is_alphanumeric) && !["and", "OK"].contains(word))
-        .collect();
+    // In `-- worked OK`, the capitals would pass for a worker's name.
+    let is_name =
+        |word: &&str| word.contains(char::is_alphanumeric) && *word != "and" && *word != "OK";
+    let names: Vec<_> = words.filter(is_name).collect();
     let is_new = |name: &&str| known.iter().all(|worker| !worker.name.eq_ignore_ascii_case(name));
     // `-- worker C, the reaper` introduces a worker, unlike `-- worker C would come too late`.
     let introduces = |name: &str| name.len() == 1 && is_label(name) && is_new(&name);
