@@ -134,15 +134,15 @@ impl Explorer {
         }
         let timeline = document.timeline().into_owned();
         let run = run(&timeline.timeline);
-        let report = if document.is_program {
-            self.report(&document.parsed, &mut |_| ControlFlow::Continue(()))
+        let report = if document.is_program() {
+            self.report(document.parsed(), &mut |_| ControlFlow::Continue(()))
         } else {
             None
         };
 
         let answer = match &report {
             Some(report) => report.answer,
-            None if document.is_program => Answer::Stopped,
+            None if document.is_program() => Answer::Stopped,
             None if !run.all_passed() => Answer::Broken,
             None if hiding_slip(&timeline, &run).is_some() => Answer::NothingToBreak,
             None => Answer::Safe,

@@ -9,7 +9,11 @@ use fencelab::{
 pub fn example(code: Code) -> Option<Document> {
     let text = text(code)?;
     // Without a worker, a text is a valid timeline.
-    Some(if code == Code::NoWorker { program::parse(text).into() } else { Document::parse(text) })
+    Some(if code == Code::NoWorker {
+        Document::Program(Box::new(program::parse(text)))
+    } else {
+        Document::parse(text)
+    })
 }
 
 fn text(code: Code) -> Option<&'static str> {
@@ -123,8 +127,8 @@ mod tests {
         let mut shown = 0;
         for code in Code::ALL {
             let Some(example) = example(code) else { continue };
-            let codes: Vec<Code> = example.diagnostics.iter().map(|it| it.code()).collect();
-            assert_eq!(codes, [code], "{}", example.parsed.text());
+            let codes: Vec<Code> = example.diagnostics().iter().map(|it| it.code()).collect();
+            assert_eq!(codes, [code], "{}", example.parsed().text());
             shown += 1;
         }
         assert_eq!(shown, Code::ALL.len() - 4, "all but the limits");

@@ -32,17 +32,17 @@ pub fn all(lang: Lang) -> Answer {
 
 fn explanation(code: Code, example: &Document, lang: Lang) -> Output {
     let mut out = Output::default();
-    for diagnostic in &example.diagnostics {
+    for diagnostic in example.diagnostics() {
         out.push_diagnostic(report::excerpt(
             diagnostic,
-            &example.parsed,
+            example.parsed(),
             Path::new("example.tl"),
             lang,
         ));
     }
-    let found = example.diagnostics.iter().find(|it| it.code() == code);
+    let found = example.diagnostics().iter().find(|it| it.code() == code);
     if let Some(fix) = found.and_then(|it| it.fix.as_ref()) {
-        let mended = fix.apply(example.parsed.text());
+        let mended = fix.apply(example.parsed().text());
         let mended = mended.trim_end();
         out += say!(lang, zh: "\n改正后：\n\n{mended}\n", en: "\nFixed:\n\n{mended}\n").as_str();
     }

@@ -178,19 +178,19 @@ pub fn file(
         Ok(document) => document,
         Err(answer) => return answer,
     };
-    if !document.is_program
+    if !document.is_program()
         && let Err(why) = assumptions.fit_timeline(lang)
     {
         return Answer::failure(files::about(file, &why, lang));
     }
-    if policies && document.parsed.timeline.stores.is_empty() {
+    if policies && document.parsed().timeline.stores.is_empty() {
         let why = say!(lang,
             zh: "--policies试的是存储的规则，可是这里没有存储",
             en: "--policies tries the rules of a store, and this text has no store");
         return Answer::failure(files::about(file, &why, lang));
     }
     let warnings = report::warnings(&document, file, lang);
-    let parsed = document.parsed;
+    let parsed = document.parsed();
     let explorer = assumptions.explorer();
     let go_on = &mut |_: u32| ControlFlow::Continue(());
     let Some(explored) = explorer.report(&parsed, go_on) else {

@@ -145,8 +145,8 @@ pub fn run(document: &Document, parsed: &Parsed, run: &Run, lang: Lang) -> Strin
         impact: it.impact(),
         says: wording::headline(&it, cast, lang),
     };
-    let timeline = document.is_program.then(|| parsed.text());
-    let warnings = if document.is_program { &parsed.diagnostics } else { &document.diagnostics };
+    let timeline = document.is_program().then(|| parsed.text());
+    let warnings = if document.is_program() { &parsed.diagnostics } else { document.diagnostics() };
     print(&Readable {
         version: JSON_VERSION,
         cast,
@@ -163,7 +163,7 @@ pub fn run(document: &Document, parsed: &Parsed, run: &Run, lang: Lang) -> Strin
 pub fn unreadable(document: &Document, lang: Lang) -> String {
     print(&Unreadable {
         version: JSON_VERSION,
-        diagnostics: diagnostics(&document.diagnostics, lang),
+        diagnostics: diagnostics(document.diagnostics(), lang),
     })
 }
 

@@ -395,16 +395,16 @@ fn run(file: &Path, lang: Lang, json: bool) -> Answer {
         json::run(&document, &parsed, &run, lang).into()
     } else {
         let mut output = report::diagnostics(&document, file, lang);
-        output += report::run(&parsed, &run, document.is_program, lang);
+        output += report::run(&parsed, &run, document.is_program(), lang);
         output
     };
     // The JSON is about the timeline that a program became.
-    let mut err = if json && document.is_program {
+    let mut err = if json && document.is_program() {
         report::warnings(&document, file, lang)
     } else {
         Output::default()
     };
-    if document.is_program && run.end == Ms::MAX {
+    if document.is_program() && run.end == Ms::MAX {
         let why = say!(lang,
             zh: "这次运行到了24h，时间线到此为止，租约和任务都被截短，后面的结果不作数。explore没有这个限制",
             en: "this run reaches 24 h, where a timeline ends and cuts leases and jobs short, so what follows means nothing; `explore` has no such limit");

@@ -19,11 +19,11 @@ use std::{fmt::Write as _, path::Path};
 /// Every diagnostic with an excerpt of the source, and how to fix it.
 pub fn diagnostics(document: &Document, file: &Path, lang: Lang) -> Output {
     let mut out = Output::default();
-    for diagnostic in &document.diagnostics {
-        out.push_diagnostic(excerpt(diagnostic, &document.parsed, file, lang));
+    for diagnostic in document.diagnostics() {
+        out.push_diagnostic(excerpt(diagnostic, document.parsed(), file, lang));
         out += "\n";
     }
-    if document.diagnostics.len() >= DIAGNOSTICS_MAX {
+    if document.diagnostics().len() >= DIAGNOSTICS_MAX {
         out += too_many_errors(lang).as_str();
         out += "\n";
     }
@@ -41,7 +41,7 @@ pub fn too_many_errors(lang: Lang) -> String {
 /// more client; or a pitfall, such as a missing `from read`.
 pub fn has_warnings_that_matter(document: &Document) -> bool {
     let matters = |found: &Diagnostic| found.is_pitfall() || found.code() == Code::NameTaken;
-    document.is_program || document.diagnostics.iter().any(matters)
+    document.is_program() || document.diagnostics().iter().any(matters)
 }
 
 /// The warnings of a readable text, if they matter.

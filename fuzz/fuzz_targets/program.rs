@@ -25,7 +25,7 @@ fuzz_target!(|text: &str| {
     let document = Document::parse(text);
     if document.is_readable() {
         let options = Options { states_max: 100, faults: 1, ..Options::default() };
-        let report = report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
+        let report = report(document.parsed(), options, &mut |_| ControlFlow::Continue(()));
         assert!(!wording::report::answer(&report.expect("it has no errors"), Lang::Zh).is_empty());
     }
 });

@@ -10,24 +10,13 @@ use super::{
 use crate::timeline::{self, Diagnostic, Severity};
 use std::borrow::Cow;
 
-/// A parsed timeline or program.
+/// A parsed timeline or program, with or without errors.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Document {
-    /// The timeline, or a program's [scene](Parsed::scene). Either way, it has the whole text and its pieces.
-    pub parsed: timeline::Parsed,
-    /// The program, if the text is one and has no errors.
-    pub program: Option<Program>,
-    /// Whether the text is a program, with or without errors.
-    pub is_program: bool,
-    /// All diagnostics, in text order.
-    pub diagnostics: Vec<Diagnostic>,
-}
-
-impl From<Parsed> for Document {
-    fn from(Parsed { diagnostics, scene, program, .. }: Parsed) -> Self {
-        Self { parsed: scene, program, is_program: true, diagnostics }
-    }
+pub enum Document {
+    /// A timeline, and its diagnostics together with those about its pitfalls.
+    Timeline(Box<timeline::Parsed>, Vec<Diagnostic>),
+    /// A program.
+    Program(Box<Parsed>),
 }
 
 impl Document {
@@ -35,7 +24,7 @@ impl Document {
     #[must_use]
     pub fn parse(text: &str) -> Self {
         if is_program(text) {
-            return parse(text).into();
+            return Self::Program(Box::new(parse(text)));
         }
         Self::of_timeline(text)
     }
@@ -50,12 +39,45 @@ impl Document {
             diagnostics.extend(pitfalls::timeline_pitfalls(&parsed));
             diagnostics.sort_by_key(|diagnostic| diagnostic.span.start);
         }
-        Self { parsed, program: None, is_program: false, diagnostics }
+        Self::Timeline(Box::new(parsed), diagnostics)
+    }
+
+    /// The timeline, or a program's [scene](Parsed::scene). Either way, it has the whole text and its pieces.
+    #[must_use]
+    pub fn parsed(&self) -> &timeline::Parsed {
+        match self {
+            Self::Timeline(parsed, _) => parsed,
+            Self::Program(parsed) => parsed.scene(),
+        }
+    }
+
+    /// The program, if the text is one and has no errors.
+    #[must_use]
+    pub fn program(&self) -> Option<&Program> {
+        match self {
+            Self::Timeline(..) => None,
+            Self::Program(parsed) => parsed.program(),
+        }
+    }
+
+    /// Whether the text is a program, with or without errors.
+    #[must_use]
+    pub fn is_program(&self) -> bool {
+        matches!(self, Self::Program(_))
+    }
+
+    /// All diagnostics, in text order.
+    #[must_use]
+    pub fn diagnostics(&self) -> &[Diagnostic] {
+        match self {
+            Self::Timeline(_, diagnostics) => diagnostics,
+            Self::Program(parsed) => &parsed.diagnostics,
+        }
     }
 
     /// The diagnostics that aren't warnings.
     pub fn errors(&self) -> impl Iterator<Item = &Diagnostic> {
-        self.diagnostics.iter().filter(|it| it.severity == Severity::Error)
+        self.diagnostics().iter().filter(|it| it.severity == Severity::Error)
     }
 
     /// Whether it can be run: there are no errors.
@@ -73,9 +95,9 @@ impl Document {
     /// What to run: the timeline itself, or the program's workers [one after the other](Program::in_turn).
     #[must_use]
     pub fn timeline(&self) -> Cow<'_, timeline::Parsed> {
-        match &self.program {
+        match self.program() {
             Some(program) => Cow::Owned(timeline::parse(&program.in_turn())),
-            None => Cow::Borrowed(&self.parsed),
+            None => Cow::Borrowed(self.parsed()),
         }
     }
 }

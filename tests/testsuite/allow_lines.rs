@@ -50,8 +50,8 @@ fn allow_is_still_a_name() {
         "lock L\nworker allow, deny:\n  acquire\nallow deadlock",
     ] {
         let document = Document::parse(text);
-        assert_eq!(document.diagnostics, [], "{text}");
-        assert_eq!(harms(&document.parsed.timeline), [Harm::Deadlock], "{text}");
+        assert_eq!(document.diagnostics(), [], "{text}");
+        assert_eq!(harms(&document.parsed().timeline), [Harm::Deadlock], "{text}");
     }
 }
 
@@ -74,7 +74,7 @@ fn a_wrong_line_gets_one_error_and_a_fix_if_its_meaning_is_clear() {
     for start in [WORKERS, "lock L\n0s A acquire\n"] {
         for (line, code, fixed) in table {
             let text = format!("{start}{line}");
-            let errors = Document::parse(&text).diagnostics;
+            let errors = Document::parse(&text).diagnostics().to_vec();
             assert_eq!(errors.len(), 1, "{text}");
             let error = &errors[0];
             assert_eq!(error.code().as_text(), code, "{text}");
@@ -93,7 +93,7 @@ fn a_misspelt_or_timed_allow_is_repaired() {
         ("lock L\n", "3s allow oversold"),
     ] {
         let text = format!("{start}{line}");
-        let fix = Document::parse(&text).diagnostics[0].fix.clone().expect(line);
+        let fix = Document::parse(&text).diagnostics()[0].fix.clone().expect(line);
         assert_eq!(fix.apply(&text), format!("{start}allow oversold"));
     }
 }

@@ -33,20 +33,20 @@ const FENCE: &str = "accepts token > seen";
 fn only_warning(text: &str) -> Diagnostic {
     let document = Document::parse(text);
     assert!(document.is_readable(), "{text}");
-    assert_eq!(document.diagnostics.len(), 1, "{text}");
-    let warning = &document.diagnostics[0];
+    assert_eq!(document.diagnostics().len(), 1, "{text}");
+    let warning = &document.diagnostics()[0];
     assert_ne!(warning.help(Lang::Zh), warning.help(Lang::En));
     warning.clone()
 }
 
 fn explored(text: &str) -> explore::Report {
-    let parsed = Document::parse(text).parsed;
+    let parsed = Document::parse(text).parsed().clone();
     let report = explore::report(&parsed, Options::default(), &mut |_| ControlFlow::Continue(()));
     report.expect("it's readable")
 }
 
 fn headline(text: &str) -> Headline {
-    let parsed = Document::parse(text).parsed;
+    let parsed = Document::parse(text).parsed().clone();
     Headline::of(&parsed, &run(&parsed.timeline))
 }
 
@@ -61,7 +61,7 @@ fn assert_proves_nothing(text: &str, code: &str, line: u32) {
 
     let headline = headline(text);
     assert_eq!((headline.as_text(), headline.impact()), ("no-effect", Impact::Nothing), "{text}");
-    let cast = Document::parse(text).parsed.timeline.cast;
+    let cast = Document::parse(text).parsed().timeline.cast.clone();
     for lang in [Lang::Zh, Lang::En] {
         assert!(checked.sentence(lang).contains(&warning.message(lang)));
         assert!(wording::headline(&headline, &cast, lang).contains(&warning.message(lang)));
@@ -101,14 +101,14 @@ fn a_client_that_acts_or_has_no_trouble_is_not_idle() {
         "lock L\nA pause 30s",
         "lock L\nclient A rate 50%\nworker A:\n  acquire",
     ] {
-        assert_eq!(Document::parse(text).diagnostics, [], "{text}");
+        assert_eq!(Document::parse(text).diagnostics(), [], "{text}");
     }
 }
 
 #[test]
 fn a_client_is_not_called_idle_while_its_step_has_an_error() {
     let document = Document::parse("lock L\nA acquire\nB pause 5s\nB aquire");
-    assert_eq!(document.diagnostics.len(), 1);
+    assert_eq!(document.diagnostics().len(), 1);
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn a_fault_that_a_design_survives_is_no_mistake() {
         ("", FENCE, "A partition\nA heal"),
     ] {
         let text = fenced(lock, store, fault);
-        assert_eq!(Document::parse(&text).diagnostics, [], "{text}");
+        assert_eq!(Document::parse(&text).diagnostics(), [], "{text}");
         assert!(check(&text, Options::default()).expect("it's readable").passed, "{text}");
     }
 }
@@ -204,7 +204,7 @@ fn a_fault_about_a_row_that_nobody_uses_tests_nothing() {
     for fault in ["S delete row other", "S collect row other"] {
         assert_proves_nothing(&fenced("", FENCE, fault), "ignored-fault", 4);
     }
-    assert_eq!(Document::parse(&fenced("", FENCE, "S delete")).diagnostics, []);
+    assert_eq!(Document::parse(&fenced("", FENCE, "S delete")).diagnostics(), []);
 }
 
 #[test]

@@ -13,7 +13,7 @@ use fencelab::{
 fn fixed(text: &str) -> String {
     let document = Document::parse(text);
     let fix = document.errors().next().and_then(|error| error.fix.as_ref());
-    assert!(fix.is_some(), "{text}\n{:?}", document.diagnostics);
+    assert!(fix.is_some(), "{text}\n{:?}", document.diagnostics());
     let text = fix.expect("it's there").apply(text);
     assert!(Document::parse(&text).is_readable(), "{text}");
     text

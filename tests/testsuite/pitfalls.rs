@@ -18,7 +18,7 @@ const FAILOVER: &str = "lock Redis  lease 30s\n0s A acquire\n2s Redis failover\n
 fn pitfalls(text: &str) -> Vec<Diagnostic> {
     let document = Document::parse(text);
     assert!(document.is_readable(), "{text}");
-    document.diagnostics.into_iter().filter(Diagnostic::is_pitfall).collect()
+    document.diagnostics().iter().filter(|found| found.is_pitfall()).cloned().collect()
 }
 
 #[track_caller]
@@ -40,7 +40,7 @@ fn fixed(text: &str, code: &str) -> String {
 }
 
 fn outcome(text: &str) -> fencelab::verdict::Outcome {
-    run(&Document::parse(text).parsed.timeline).outcome
+    run(&Document::parse(text).parsed().timeline).outcome
 }
 
 #[test]

@@ -19,7 +19,7 @@ const RAISE_LOST: &str = include_str!("../cases/defaults/raise-lost.tl");
 
 #[track_caller]
 fn only_diagnostic(text: &str) -> Diagnostic {
-    let mut all = Document::parse(text).diagnostics;
+    let mut all = Document::parse(text).diagnostics().to_vec();
     assert_eq!(all.len(), 1, "{text}\n{all:#?}");
     all.remove(0)
 }
@@ -29,7 +29,7 @@ fn repaired(text: &str, code: &str) -> String {
     let diagnostic = only_diagnostic(text);
     assert_eq!(diagnostic.code().as_text(), code, "{text}");
     let repaired = diagnostic.fix.expect("it has a fix").apply(text);
-    assert_eq!(Document::parse(&repaired).diagnostics, [], "{repaired}");
+    assert_eq!(Document::parse(&repaired).diagnostics(), [], "{repaired}");
     repaired
 }
 
@@ -40,7 +40,7 @@ fn headline(text: &str) -> Headline {
 }
 
 fn explored(text: &str) -> Report {
-    let parsed = Document::parse(text).parsed;
+    let parsed = Document::parse(text).parsed().clone();
     report(&parsed, Options::default(), &mut |_| ControlFlow::Continue(())).expect("it's readable")
 }
 
@@ -98,7 +98,7 @@ fn names_that_count_or_are_other_words_are_no_slips() {
     ];
     for (one, other) in pairs {
         for story in stories(one, other) {
-            assert_eq!(Document::parse(&story).diagnostics, [], "{story}");
+            assert_eq!(Document::parse(&story).diagnostics(), [], "{story}");
         }
     }
 }
@@ -139,7 +139,7 @@ fn names_that_are_both_declared_or_both_acquire_are_meant() {
         "store S  rows seat, seats\nA read row seat",
         "store S\nworker writer, waiter:\n  read",
     ] {
-        assert_eq!(Document::parse(text).diagnostics, [], "{text}");
+        assert_eq!(Document::parse(text).diagnostics(), [], "{text}");
     }
 }
 
@@ -163,7 +163,7 @@ fn a_good_ending_is_withheld_until_the_name_is_repaired() {
         let withheld = headline(text);
         assert_eq!((withheld.as_text(), withheld.impact()), ("misspelt-name", Impact::Nothing));
     }
-    let cast = Document::parse(MISSPELT_WORKER).parsed.timeline.cast;
+    let cast = Document::parse(MISSPELT_WORKER).parsed().timeline.cast.clone();
     for lang in [Lang::Zh, Lang::En] {
         let sentence = wording::headline(&headline(MISSPELT_WORKER), &cast, lang);
         assert!(sentence.contains("“wroker1”") && sentence.contains("“worker1”"), "{sentence}");
@@ -235,7 +235,7 @@ fn a_lock_that_expires_is_repaired_in_its_own_line() {
         only_diagnostic("lock L\nA acquire L\n10s lock expires").code().as_text(),
         "lock-expires"
     );
-    assert_eq!(Document::parse("lock expires\nA acquire expires").diagnostics, []);
+    assert_eq!(Document::parse("lock expires\nA acquire expires").diagnostics(), []);
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn a_request_that_cannot_be_lost_names_those_that_can() {
         assert_eq!((error.code().as_text(), &error.fix), ("arrives-at-once", &None), "{step}");
         assert!(error.message(Lang::En).contains("only acquire, renew, release, write and retry"));
     }
-    assert_eq!(Document::parse("lock L\nstore lost\nB raise lost").diagnostics, []);
+    assert_eq!(Document::parse("lock L\nstore lost\nB raise lost").diagnostics(), []);
 
     let advised =
         RAISE_LOST.replace("1s B raise lost", "B partition from S\nB raise -> unanswered\nB heal");

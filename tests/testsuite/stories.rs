@@ -21,7 +21,7 @@ fn fixed(text: &str) -> String {
     let mut text = text.to_owned();
     for _ in 0..10 {
         let document = Document::parse(&text);
-        let Some(found) = document.diagnostics.first() else { return text };
+        let Some(found) = document.diagnostics().first() else { return text };
         let fix = found.fix.as_ref();
         assert!(fix.is_some(), "no fix for “{}” in:\n{text}", found.message(Lang::En));
         text = fix.expect("it's there").apply(&text);
@@ -51,10 +51,10 @@ fn each_case_has_its_labelled_result() {
     for (path, text) in fixtures("../cases/stories") {
         let document = Document::parse(&text);
         if path.ends_with(".runs.tl") {
-            assert!(document.diagnostics.is_empty(), "{path}: {:?}", document.diagnostics);
+            assert!(document.diagnostics().is_empty(), "{path}: {:?}", document.diagnostics());
         } else if path.ends_with(".warns.tl") {
             assert!(document.is_readable(), "{path}");
-            assert!(document.diagnostics[0].help(Lang::En).contains("from read"), "{path}");
+            assert!(document.diagnostics()[0].help(Lang::En).contains("from read"), "{path}");
         } else {
             assert!(passes(&fixed(&text)), "{path}");
         }

@@ -15,7 +15,7 @@ const SCENE: &str = "lock L\nstore S\n";
 
 /// The only diagnostic of a text.
 fn only(text: &str) -> Diagnostic {
-    let mut all = Document::parse(text).diagnostics;
+    let mut all = Document::parse(text).diagnostics().to_vec();
     assert_eq!(all.len(), 1, "{text}: {all:?}");
     all.remove(0)
 }
@@ -23,8 +23,8 @@ fn only(text: &str) -> Diagnostic {
 /// Checks that the text has no diagnostics, and is formatted as the plain one is.
 fn assert_means(typed: &str, plain: &str) {
     let [one, other] = [typed, plain].map(Document::parse);
-    assert_eq!(one.diagnostics, [], "{typed}");
-    assert_eq!(one.program, other.program, "{typed}");
+    assert_eq!(one.diagnostics(), [], "{typed}");
+    assert_eq!(one.program(), other.program(), "{typed}");
     let [one, other] = [one, other].map(|it| fencelab::run(&it.timeline().timeline).events);
     assert_eq!(one, other, "{typed}");
     let neat = Document::format(typed);
@@ -148,7 +148,7 @@ fn a_word_that_is_valid_as_a_name_stays_a_name() {
         "lock L\nworker A Read:\n  acquire",
     ];
     for text in texts {
-        assert_eq!(Document::parse(text).diagnostics, [], "{text}");
+        assert_eq!(Document::parse(text).diagnostics(), [], "{text}");
         assert_eq!(Document::format(text), text);
     }
 }
@@ -192,7 +192,7 @@ fn names_that_look_alike_get_a_warning() {
         assert!(warning.message(Lang::En).contains(&format!("`{first}` differ only in case")));
         assert!(warning.message(Lang::Zh).contains(&format!("“{first}”只有大小写")));
         if let Some(fix) = warning.fix {
-            assert_eq!(Document::parse(&fix.apply(&text)).diagnostics, [], "{text}");
+            assert_eq!(Document::parse(&fix.apply(&text)).diagnostics(), [], "{text}");
         }
     }
     for [first, second] in [["e", "é"], ["é", "è"], ["e\u{301}", "e\u{300}"], ["甲", "e\u{301}"]]

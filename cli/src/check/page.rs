@@ -34,7 +34,7 @@ pub fn is_page(file: &Path, text: &str) -> bool {
     // A page with only headings is a readable timeline too, made of comments.
     let is_something_else = || {
         let document = Document::parse(text);
-        document.is_readable() && (document.is_program || has_timeline_line(text))
+        document.is_readable() && (document.is_program() || has_timeline_line(text))
     };
     is_markdown(file) && (has_blocks(text) || !is_something_else())
 }

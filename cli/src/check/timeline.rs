@@ -25,13 +25,13 @@ pub fn check(input: &Input, explorer: Explorer, log: &mut Log) -> u8 {
     let document = Document::parse(&input.text);
     if document.is_readable() && report::has_warnings_that_matter(&document) {
         let warnings = document
-            .diagnostics
+            .diagnostics()
             .iter()
             .map(|found| of_diagnostic(Severity::Warning, found, lang).at(file, found.line + 1));
         log.warn_with_excerpts(report::diagnostics(&document, file, lang), warnings);
     }
     if document.is_readable()
-        && !document.is_program
+        && !document.is_program()
         && let Some(write) = Story::of_document(&document).unmoved_write(None)
     {
         log.warn(Message::new(Severity::Warning, write.message(lang)).at(file, write.line + 1));
@@ -59,14 +59,14 @@ pub fn judge(
         for error in document.errors() {
             log.add(at(of_diagnostic(Severity::Error, error, lang), error.line));
         }
-        if document.diagnostics.len() >= DIAGNOSTICS_MAX {
+        if document.diagnostics().len() >= DIAGNOSTICS_MAX {
             log.add(about_whole(Message::new(Severity::Info, report::too_many_errors(lang))));
         }
         return UNREADABLE;
     };
 
     // A page's figure that claims nothing only shows a run, so the warning about its line is enough.
-    let has_no_effect = matches!(Slip::of(&document.parsed), Some(Slip::NoEffect(_)));
+    let has_no_effect = matches!(Slip::of(document.parsed()), Some(Slip::NoEffect(_)));
     let is_bare_figure = fence_line.is_some() && expects_nothing(document, &check);
     if check.answer == Answer::NothingToBreak && has_no_effect && is_bare_figure {
         return 0;
@@ -97,10 +97,10 @@ fn of_diagnostic(severity: Severity, found: &Diagnostic, lang: Lang) -> Message 
 fn misses(document: &Document, check: &Check, lang: Lang) -> Vec<(u32, String)> {
     let run = &check.run;
     // A run that was cut short has missed nothing for certain.
-    if document.is_program || run.cut {
+    if document.is_program() || run.cut {
         return Vec::new();
     }
-    let cast = &document.parsed.timeline.cast;
+    let cast = &document.parsed().timeline.cast;
     let mut misses: Vec<_> = run
         .unmet_expectations()
         .map(|unmet| (unmet.line, wording::expectation(unmet, cast, lang)))
@@ -118,7 +118,7 @@ fn misses(document: &Document, check: &Check, lang: Lang) -> Vec<(u32, String)> 
 }
 
 fn expects_nothing(document: &Document, check: &Check) -> bool {
-    check.run.expectations.is_empty() && document.parsed.timeline.goals.is_empty()
+    check.run.expectations.is_empty() && document.parsed().timeline.goals.is_empty()
 }
 
 /// A timeline passes even if it loses a write, unless it expects otherwise. So its line has to say what happened.
@@ -127,11 +127,11 @@ fn sentence(document: &Document, check: &Check, lang: Lang) -> String {
     let has_harm = check.run.outcome.impact() == Impact::Harm;
     let says_too_little =
         expects_nothing(document, check) || (has_harm && check.run.expectations.is_empty());
-    if document.is_program || !check.passed || !says_too_little {
+    if document.is_program() || !check.passed || !says_too_little {
         return passed;
     }
-    let headline = Headline::of(&document.parsed, &check.run);
-    let outcome = wording::headline(&headline, &document.parsed.timeline.cast, lang);
+    let headline = Headline::of(document.parsed(), &check.run);
+    let outcome = wording::headline(&headline, &document.parsed().timeline.cast, lang);
     say!(lang,
         zh: "{passed}。这次运行的结果：{outcome}要试遍所有顺序，请用fencelab explore。",
         en: "{passed}. In this run: {outcome} To try every order, use `fencelab explore`.")

@@ -36,7 +36,7 @@ fn a_line_that_the_run_does_not_tell_is_not_guessed() {
 fn every_statement_of_the_cases_and_their_counterexamples_has_its_line() {
     let mut examples = 0;
     for (name, text) in cases() {
-        let parsed = Document::parse(&text).parsed;
+        let parsed = Document::parse(&text).parsed().clone();
         let found = report(&parsed, Options::default(), &mut |_| ControlFlow::Continue(()));
         let broken = found.expect("it has no errors").broken;
         examples += broken.len();

@@ -35,7 +35,7 @@ fn a_spelling_with_one_meaning_is_read_and_formatted_plainly() {
         ("Stock >= 0", "(Stock >= 0);"),
     ] {
         let typed = CLEAN.replace(plain, typed);
-        assert_eq!(Document::parse(&typed).diagnostics, [], "{typed}");
+        assert_eq!(Document::parse(&typed).diagnostics(), [], "{typed}");
         assert_eq!(Document::format(&typed), CLEAN, "{typed}");
         let [one, other] =
             [&*typed, CLEAN].map(|text| Document::parse(text).timeline().text().to_owned());
@@ -49,7 +49,7 @@ fn a_spelling_with_one_meaning_is_read_and_formatted_plainly() {
 #[test]
 fn a_name_that_could_be_a_word_between_names_stays_a_name() {
     for (names, count) in [("A, and, B", 3), ("A and", 2), ("和尚, 温和派", 2)] {
-        let program = Document::parse(&CLEAN.replace("A, B", names)).program;
+        let program = Document::parse(&CLEAN.replace("A, B", names)).program().cloned();
         assert_eq!(program.expect("it has no errors").workers.len(), count, "{names}");
     }
 }

@@ -103,7 +103,7 @@ pub fn explore(
             }
         }
     };
-    let tried = explorer.report(&source.document.parsed, &mut progress);
+    let tried = explorer.report(source.document.parsed(), &mut progress);
     let tried = tried.ok_or_else(|| {
         bad_argument(
             "text",
@@ -112,10 +112,10 @@ pub fn explore(
     })?;
     let store = StoreId(0);
     let table =
-        policies.then(|| explorer.policy_reports(&source.document.parsed, store, &mut progress));
+        policies.then(|| explorer.policy_reports(source.document.parsed(), store, &mut progress));
     let wants_fix = fix && tried.answer == explore::Answer::Broken;
     let fixed =
-        if wants_fix { explorer.remedy(&source.document.parsed, &mut progress) } else { None };
+        if wants_fix { explorer.remedy(source.document.parsed(), &mut progress) } else { None };
     if let Some(error) = thrown {
         return Err(thrown_by_caller(&error));
     }

@@ -36,17 +36,17 @@ pub fn flips(
                 en: "handle must be a place in handles(text), which has {count}")
         }));
     };
-    let timeline = &source.document.parsed.timeline;
+    let timeline = &source.document.parsed().timeline;
     // `setTime` moves no other line.
     let followers = drag::Followers::default();
-    let flips = flip::flips(&source.document.parsed, &fencelab::run(timeline), handle, &followers);
+    let flips = flip::flips(source.document.parsed(), &fencelab::run(timeline), handle, &followers);
     let views: Vec<FlipView> =
         flips.iter().map(|flip| FlipView::of(flip, &timeline.cast)).collect();
     source.naming().shape(&views)
 }
 
 fn all_handles(source: &Source) -> Vec<drag::Handle> {
-    let timeline = &source.document.parsed.timeline;
+    let timeline = &source.document.parsed().timeline;
     let mut handles = drag::handles(timeline, &fencelab::run(timeline));
     // `setTime` can't change a number that isn't written yet.
     handles.retain(drag::Handle::is_written);

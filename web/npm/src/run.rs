@@ -31,7 +31,7 @@ fn run_with(text: &JsValue, listed_events_max: usize) -> Outcome {
     let source = readable(text)?;
     let in_turn = source.in_turn();
     let timeline = in_turn.as_ref().unwrap_or(&source);
-    let run = fencelab::run(&timeline.document.parsed.timeline);
+    let run = fencelab::run(&timeline.document.parsed().timeline);
     let mut view = RunView::of(&timeline.document, &run, in_turn.is_some());
     if run.events.len() <= listed_events_max {
         view.add_lists(&run);

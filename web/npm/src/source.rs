@@ -30,12 +30,12 @@ impl Source {
 
     /// For a program: the timeline in which its workers run one after the other.
     pub fn in_turn(&self) -> Option<Self> {
-        self.document.program.as_ref().map(|it| Self::of(&it.in_turn()))
+        self.document.program().map(|it| Self::of(&it.in_turn()))
     }
 
     /// The names and offsets needed to convert this text's data to JavaScript values.
     pub fn naming(&self) -> Naming<'_> {
-        Naming { cast: &self.document.parsed.timeline.cast, offsets: &self.offsets }
+        Naming { cast: &self.document.parsed().timeline.cast, offsets: &self.offsets }
     }
 }
 

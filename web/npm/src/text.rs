@@ -107,7 +107,7 @@ pub fn set_policy(
     let source = Source::read(text)?;
     let name = String::from(argument::string(store, "store")?.slice(0, NAME_UNITS_MAX));
     let policy = argument::policy(policy, "policy")?;
-    let stores = &source.document.parsed.timeline.cast.stores;
+    let stores = &source.document.parsed().timeline.cast.stores;
     let Some((id, _)) = (0..).zip(stores).find(|(_, known)| **known == name) else {
         let there = stores.join(", ");
         return Err(bad_argument("store", &|lang| {
@@ -116,7 +116,7 @@ pub fn set_policy(
                 en: "the text declares no store {name:?}; it declares: {there}")
         }));
     };
-    match timeline::set_policy(&source.document.parsed, StoreId(id), policy) {
+    match timeline::set_policy(source.document.parsed(), StoreId(id), policy) {
         Some(edit) => source.naming().shape(&edit),
         None => Err(bad_argument(
             "store",

@@ -71,7 +71,7 @@ struct StoreView<'a> {
 impl<'a> ParsedView<'a> {
     /// The parsed text, with everything that is known without running it.
     pub fn of(document: &'a Document) -> Self {
-        let parsed = &document.parsed;
+        let parsed = document.parsed();
         let cast = &parsed.timeline.cast;
         let locks = cast.locks.iter().zip(&parsed.timeline.locks).map(|(name, lock)| LockView {
             name,
@@ -87,7 +87,7 @@ impl<'a> ParsedView<'a> {
         Self {
             version: JSON_VERSION,
             readable: document.is_readable(),
-            program: document.is_program,
+            program: document.is_program(),
             diagnostics: diagnostics(document),
             cast,
             locks: locks.collect(),
@@ -127,7 +127,7 @@ struct FixView<'a> {
 
 /// All diagnostics of a text.
 pub fn diagnostics(document: &Document) -> Vec<DiagnosticView<'_>> {
-    document.diagnostics.iter().map(DiagnosticView::of).collect()
+    document.diagnostics().iter().map(DiagnosticView::of).collect()
 }
 
 impl<'a> DiagnosticView<'a> {
@@ -239,7 +239,7 @@ struct OutcomeView {
 impl<'a> RunView<'a> {
     /// The run of a text, without its events and messages.
     pub fn of(document: &'a Document, run: &'a Run, is_of_program: bool) -> Self {
-        let parsed = &document.parsed;
+        let parsed = document.parsed();
         let headline = Headline::of(parsed, run);
         let sentence = Words::of(|lang| wording::headline(&headline, &parsed.timeline.cast, lang));
         let (timeline, cast) = (&parsed.timeline, &parsed.timeline.cast);

@@ -38,7 +38,7 @@ pub fn may_be_misindented(code: &str, layout: &Layout) -> bool {
         Indentation::Converted => {
             Document::parse(code).errors().any(|error| INDENT_ERRORS.contains(&error.code()))
         }
-        Indentation::Estimated => Document::parse(code).is_program,
+        Indentation::Estimated => Document::parse(code).is_program(),
     }
 }
 
@@ -205,7 +205,7 @@ fn begins_code(line: &str) -> bool {
     let word = line.split_whitespace().next().unwrap_or_default();
     // "allow me to explain" is prose, so only a whole `allow` line counts.
     let is_allow_line =
-        word == "allow" && !Document::parse(line).parsed.timeline.allowed.is_empty();
+        word == "allow" && !Document::parse(line).parsed().timeline.allowed.is_empty();
     SCENE_WORDS.contains(&word) || OTHER_WORDS.contains(&word) || is_allow_line
 }
 

@@ -71,7 +71,7 @@ impl<'t> StarterCode<'t> {
             return answer.lines().chain(kept).collect::<Vec<_>>().join("\n");
         }
         let mut whole = answer.to_owned();
-        if Document::parse(answer).is_program && own.iter().all(|line| setting(line).is_none()) {
+        if Document::parse(answer).is_program() && own.iter().all(|line| setting(line).is_none()) {
             // They go below, so that its lines keep their numbers.
             for line in meanings(self.text()).iter().filter(|line| setting(line).is_some()) {
                 whole.extend(["\n", line]);

@@ -126,7 +126,7 @@ impl Story {
     /// does without programs.
     #[must_use]
     pub fn of_document(document: &Document) -> Self {
-        let program = document.is_program.then(|| document.parsed.clone());
+        let program = document.is_program().then(|| document.parsed().clone());
         let parsed = Rc::new(document.timeline().into_owned());
         let run = run(&parsed.timeline);
         Self::new(parsed, run, program)
@@ -137,7 +137,7 @@ impl Story {
     pub fn of_example(text: &str, document: &Document) -> Self {
         let parsed = Rc::new(parse_as_typed(text));
         let run = run::without_expectations(&parsed.timeline);
-        Self::new(parsed, run, Some(document.parsed.clone()))
+        Self::new(parsed, run, Some(document.parsed().clone()))
     }
 
     fn new(parsed: Rc<Parsed>, run: Run, other_text: Option<Parsed>) -> Self {

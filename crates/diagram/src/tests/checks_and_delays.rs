@@ -55,7 +55,7 @@ fn counterexample(program: &str) -> String {
 }
 
 fn in_turn(program: &str) -> String {
-    Document::parse(program).program.expect("it's a program").in_turn()
+    Document::parse(program).program().expect("it's a program").in_turn()
 }
 
 #[test]

@@ -54,9 +54,9 @@ impl Assignment {
         if let Some(error) = first_error(&document, lang) {
             return Err(error);
         }
-        let stores = match &document.program {
+        let stores = match document.program() {
             Some(code) => program::result_stores(code),
-            None => timeline::result_stores(&document.parsed, lang)?,
+            None => timeline::result_stores(document.parsed(), lang)?,
         };
         let mut kept = lines(&Document::format(text));
         if let Some(start) = keep.iter().find(|start| !kept.iter().any(|line| line.begins(start))) {
@@ -64,14 +64,14 @@ impl Assignment {
                 zh: "--keep：没有以“{start}”开头的行",
                 en: "--keep: no line begins with `{start}`"));
         }
-        let is_to_break = timeline::is_to_break(&document.parsed);
+        let is_to_break = timeline::is_to_break(document.parsed());
         kept.retain(|line| {
             let is_scene =
                 ["lock ", "store ", "client "].iter().any(|word| line.text.starts_with(word));
             is_to_break && is_scene || keep.iter().any(|start| line.begins(start))
         });
-        let leases = Leases::of(&document.parsed.timeline).filter(|_| !is_to_break);
-        let program = document.program.as_ref().zip(leases.as_ref());
+        let leases = Leases::of(&document.parsed().timeline).filter(|_| !is_to_break);
+        let program = document.program().zip(leases.as_ref());
         let stops = program.map(|(program, leases)| Stops::of(program, &stores, leases));
         Ok(Self { terms: Terms { document, explorer, level: None, stores }, kept, leases, stops })
     }
@@ -101,20 +101,20 @@ impl Assignment {
     #[must_use]
     pub fn uses_explorer(&self) -> bool {
         let document = &self.terms.document;
-        let is_to_break = !document.is_program && timeline::is_to_break(&document.parsed);
+        let is_to_break = !document.is_program() && timeline::is_to_break(document.parsed());
         self.terms.level.is_none() && !is_to_break
     }
 
     /// The text that students start with.
     #[must_use]
     pub fn text(&self) -> &str {
-        self.terms.document.parsed.text()
+        self.terms.document.parsed().text()
     }
 
     /// Grades a text without errors.
     #[must_use]
     pub fn outcome(&self, answer: &Document, lang: Lang) -> Outcome {
-        match (self.terms.document.is_program, answer.is_program) {
+        match (self.terms.document.is_program(), answer.is_program()) {
             (false, true) => return Outcome::not_a_timeline(lang),
             (true, false) => {
                 return Outcome::Fail(say!(lang,
@@ -135,11 +135,11 @@ impl Assignment {
 
     /// Grades a text that has the instructor's goals, whatever it does with the leases.
     fn grade(&self, answer: &Document, lang: Lang) -> Outcome {
-        let graded = match (&self.terms.document.program, &answer.program) {
+        let graded = match (self.terms.document.program(), answer.program()) {
             (Some(given), Some(own)) => {
-                program::grade(&self.terms, given, (&answer.parsed, own), lang)
+                program::grade(&self.terms, given, (answer.parsed(), own), lang)
             }
-            _ => timeline::grade(&self.terms, answer.parsed.clone(), lang),
+            _ => timeline::grade(&self.terms, answer.parsed().clone(), lang),
         };
         graded.unwrap_or_else(Outcome::Fail)
     }
@@ -156,18 +156,18 @@ impl Assignment {
         }
         // A run lasts a day at most, so it couldn't wait for every longer lease.
         let answer = shortened.as_ref().unwrap_or(answer);
-        match self.stops.as_ref().zip(answer.program.as_ref()) {
+        match self.stops.as_ref().zip(answer.program()) {
             Some((given, program)) => {
                 let own = Stops::of(program, &self.terms.stores, leases);
                 given.check_kept_by(&own, &self.terms, lang)
             }
-            None => leases.check_expiry(&answer.parsed, lang).map_err(|why| why.message(lang)),
+            None => leases.check_expiry(answer.parsed(), lang).map_err(|why| why.message(lang)),
         }
     }
 
     /// The student's text with the instructor's goals and `allow` lines instead of their own.
     fn with_goals(&self, answer: &Document, lang: Lang) -> Result<Document, String> {
-        let (given, own) = (&self.terms.document.parsed, &answer.parsed);
+        let (given, own) = (self.terms.document.parsed(), answer.parsed());
         keeps_scene(&given.timeline, &own.timeline, &self.terms.stores, lang)?;
         // Lines are emptied, so that the others keep their numbers.
         let theirs = goal_lines(own);
@@ -178,12 +178,12 @@ impl Assignment {
         let goals = goal_lines(given).into_iter().map(|number| line(given, number));
         let document = Document::parse(&own_lines.chain(goals).collect::<Vec<_>>().join("\n"));
         if let Some(error) = document.errors().next() {
-            let (goal, why) = (line(&document.parsed, error.line), error.message(lang));
+            let (goal, why) = (line(document.parsed(), error.line), error.message(lang));
             return Err(say!(lang,
                 zh: "没法检查“{goal}”：{why}",
                 en: "`{goal}` can't be checked: {why}"));
         }
-        let own_lines = lines(&Document::format(document.parsed.text()));
+        let own_lines = lines(&Document::format(document.parsed().text()));
         check_lines_stay(self.kept.iter(), &own_lines)
             .map_err(|objection| objection.message(lang))?;
         Ok(document)
@@ -258,7 +258,7 @@ mod tests {
             let answer = Document::parse(&format!("allow job-ran-twice\n{job}"));
             let graded = exercise.with_goals(&answer, Lang::En).expect("the scene is kept");
 
-            let allowed = &graded.parsed.timeline.allowed;
+            let allowed = &graded.parsed().timeline.allowed;
             assert_eq!(allowed.iter().map(|line| line.harm).collect::<Vec<_>>(), wanted);
         }
     }

@@ -40,7 +40,7 @@ impl FixRules<'_> {
 
     pub(crate) fn check_in(&self, with: &Document, lang: Lang) -> Result<(), String> {
         let programs = [self.without, with]
-            .map(|text| text.program.clone().or_else(|| program_of(&text.parsed)));
+            .map(|text| text.program().cloned().or_else(|| program_of(text.parsed())));
         let [Some(given), Some(own)] = programs else {
             return Err(say!(lang,
                 zh: "没法让这些客户端轮流执行：请改写成程序（worker A, B:）。",
@@ -54,7 +54,7 @@ impl FixRules<'_> {
         }
 
         let stores = result_stores(&given);
-        keeps_scene(&self.without.parsed.timeline, &with.parsed.timeline, &stores, lang)?;
+        keeps_scene(&self.without.parsed().timeline, &with.parsed().timeline, &stores, lang)?;
         let before = ProofSteps::of(self.without, &stores);
         let after = ProofSteps::of(with, &stores);
         self.check_work(&before.steps, &after.steps, lang)?;
@@ -79,7 +79,7 @@ impl FixRules<'_> {
                 zh: "“{text}”被删掉或改动了：写入要保留它的值、存储、行和`from read`，任务要保留它的时长和名字。",
                 en: "`{text}` was removed or changed: a write keeps its value, its store, its row and any `from read`, and a job its length and its name."));
         }
-        match added_write(before, after, &self.without.parsed, Step::is_done_by) {
+        match added_write(before, after, self.without.parsed(), Step::is_done_by) {
             Some(Step { text, .. }) => Err(say!(lang,
                 zh: "“{text}”是多出来的写入：改法自己要记的东西，请写到另一个存储里。",
                 en: "`{text}` is a new write. Put what the fix has to remember into a store of its own.")),
@@ -88,7 +88,7 @@ impl FixRules<'_> {
     }
 
     fn check_expiry(&self, with: &Document, lang: Lang) -> Result<(), String> {
-        let leases = Leases::of(&self.without.parsed.timeline).filter(|_| !self.has_limit);
+        let leases = Leases::of(&self.without.parsed().timeline).filter(|_| !self.has_limit);
         let Some(leases) = leases else { return Ok(()) };
         leases.check_expiry(&with.timeline(), lang).map_err(|objection| {
             let why = objection.message(lang);

@@ -58,7 +58,7 @@ impl Leases {
 
     /// The answer with leases and lock delays that are no longer than the exercise's. `None` if it has no longer ones.
     pub fn put_back(&self, answer: &Document) -> Option<Document> {
-        let parsed = answer.program.as_ref().map_or(&answer.parsed, |program| program.statements());
+        let parsed = answer.program().map_or(answer.parsed(), |program| program.statements());
         let timeline = &parsed.timeline;
         let mut edits = BTreeMap::new();
         for (place, (name, own)) in timeline.cast.locks.iter().zip(&timeline.locks).enumerate() {

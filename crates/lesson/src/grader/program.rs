@@ -136,7 +136,7 @@ fn same_work(before: &[Step], after: &[Step], terms: &Terms, lang: Lang) -> Resu
     if let Some(step) = missing_work(before, after, does) {
         return Err(step.is_missing(lang));
     }
-    let added = added_write(before, after, &terms.document.parsed, does);
+    let added = added_write(before, after, terms.document.parsed(), does);
     added.map_or(Ok(()), |step| Err(step.is_new(lang)))
 }
 

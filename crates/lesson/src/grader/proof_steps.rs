@@ -21,13 +21,13 @@ pub struct ProofSteps<'d> {
 impl<'d> ProofSteps<'d> {
     /// Of its writes and reads, only those count that reach one of these stores.
     pub fn of(document: &'d Document, stores: &[String]) -> Self {
-        if let Some(program) = &document.program {
+        if let Some(program) = document.program() {
             let timeline = &program.statements().timeline;
             return Self { steps: all_steps(program, stores), timeline, is_program: true };
         }
-        let timeline = &document.parsed.timeline;
+        let timeline = &document.parsed().timeline;
         let starts = fencelab::run(timeline).starts;
-        let mut steps = steps(&document.parsed, stores);
+        let mut steps = steps(document.parsed(), stores);
         steps.sort_by_key(|step| starts.get(step.line).copied().unwrap_or(Ms::MAX));
         Self { steps, timeline, is_program: false }
     }

@@ -21,7 +21,7 @@ impl Terms {
     pub fn stake(&self) -> Option<Stake> {
         match &self.level {
             Some(rules) => Stake::named(&rules.level.property),
-            None => (!self.document.parsed.timeline.goals.is_empty()).then_some(Stake::Goals),
+            None => (!self.document.parsed().timeline.goals.is_empty()).then_some(Stake::Goals),
         }
     }
 }

@@ -49,7 +49,7 @@ pub fn is_to_break(parsed: &Parsed) -> bool {
 
 /// Grades a timeline that has the instructor's goals. An error is the reason why it fails.
 pub fn grade(terms: &Terms, answer: Parsed, lang: Lang) -> Result<Outcome, String> {
-    let given = Story::new(terms.document.parsed.clone(), &terms.stores);
+    let given = Story::new(terms.document.parsed().clone(), &terms.stores);
     let own = Story::new(answer, &terms.stores);
     let Story { parsed, run, .. } = &own;
     let cast = &parsed.timeline.cast;

@@ -19,7 +19,7 @@ pub fn check(text: &str, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
     let line_in_block = |line: u32| line as usize + 1;
 
     let mut mistakes = Vec::new();
-    for found in &document.diagnostics {
+    for found in document.diagnostics() {
         let mistake = Mistake::new(line_in_block(found.line), Words::of(|lang| told(found, lang)));
         match found.severity {
             Severity::Error => mistakes.push(mistake),
@@ -31,7 +31,7 @@ pub fn check(text: &str, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
     }
 
     // A figure may well show a goal being missed, so only a false expectation is a mistake.
-    let timeline = &document.parsed.timeline;
+    let timeline = &document.parsed().timeline;
     let run = fencelab::run(timeline);
     let unmet = run.unmet_expectations().map(|unmet| Mistake {
         line: line_in_block(unmet.line),

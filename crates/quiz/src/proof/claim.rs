@@ -80,9 +80,9 @@ pub(super) fn with_goals_of(source: &str, text: &str) -> String {
 }
 
 fn goal_and_allow_lines(text: &str) -> BTreeSet<u32> {
-    Document::parse(text).parsed.timeline.goal_and_allow_lines()
+    Document::parse(text).parsed().timeline.goal_and_allow_lines()
 }
 
 pub(super) fn has_goals(text: &str) -> bool {
-    !Document::parse(text).parsed.timeline.goals.is_empty()
+    !Document::parse(text).parsed().timeline.goals.is_empty()
 }

@@ -16,7 +16,7 @@ use fencelab::{
 pub(super) fn picture_of_claim(proof: &Proof, trial: &Trial) -> String {
     match trial.report.broken.first() {
         None => order_that_holds(proof),
-        Some(_) if !trial.document.is_program && Promise::of(proof).is_broken_by(&proof.text) => {
+        Some(_) if !trial.document.is_program() && Promise::of(proof).is_broken_by(&proof.text) => {
             proof.text.clone()
         }
         Some(failing) => failing.text.clone(),
@@ -35,7 +35,7 @@ pub(super) fn picture_of_fix(with: &Proof, without: &Proof, accident: Option<&st
 /// The steps of the explorer's accident with the fix's locks and stores, if the fix changes nothing else in a timeline.
 fn replayed(with: &str, without: &str, accident: &str) -> Option<String> {
     let unfixed = steps(without);
-    if Document::parse(with).is_program || steps(accident) == unfixed || steps(with) != unfixed {
+    if Document::parse(with).is_program() || steps(accident) == unfixed || steps(with) != unfixed {
         return None;
     }
     Some(program_of(&parse(with))?.scene + &steps(accident).join("\n"))
@@ -50,7 +50,9 @@ fn steps(timeline: &str) -> Vec<String> {
 
 /// A timeline as written. In a program, the first worker stalls where that matters most.
 fn order_that_holds(proof: &Proof) -> String {
-    let Some(program) = Document::parse(&proof.text).program else { return proof.text.clone() };
+    let Some(program) = Document::parse(&proof.text).program().cloned() else {
+        return proof.text.clone();
+    };
     let game = Game::new(&proof.text, Terms::new(Stake::Goals, proof.short_pauses, Vec::new()));
     let stalled = game.and_then(|game| {
         game.overtaken().or_else(|| game.stalls().find(|text| has_late_write(text)))

@@ -296,7 +296,7 @@ impl<'a> Prover<'a> {
         let terms = level::terms(proof.property.as_deref(), proof.short_pauses, &proof.faults)
             .map_err(|mistake| Flaw::unreadable(Spot::Field(mistake.path), mistake.message))?;
         let document = Document::parse(&proof.text);
-        if !document.is_program && !proof.faults.is_empty() {
+        if !document.is_program() && !proof.faults.is_empty() {
             return Err(Flaw::unreadable(
                 Spot::Field("faults".to_owned()),
                 bilingual!(
@@ -308,7 +308,7 @@ impl<'a> Prover<'a> {
 
         let states_max = self.states_left.map_or(STATES_MAX, |left| left.min(PROOF_STATES_MAX));
         let explorer = Explorer::for_claim(&terms, states_max);
-        let report = explorer.report(&document.parsed, &mut |_| ControlFlow::Continue(()));
+        let report = explorer.report(document.parsed(), &mut |_| ControlFlow::Continue(()));
         let states = report.as_ref().map_or(0, |report| report.states);
         self.states_left = self.states_left.map(|left| left.saturating_sub(states));
         if let Some(report) = report.filter(|report| report.answer != Answer::Stopped) {

@@ -28,7 +28,7 @@ impl Prover<'_> {
     pub(crate) fn check_timeline(&mut self, text: &str) -> Result<Option<Flaw>, Flaw> {
         let slip = self.check_text(&Proof { text: text.to_owned(), ..Proof::default() })?;
         let document = Document::parse(text);
-        if !document.is_program && !document.parsed.timeline.lines.is_empty() {
+        if !document.is_program() && !document.parsed().timeline.lines.is_empty() {
             return Ok(slip);
         }
         Err(Flaw::unreadable(
@@ -95,7 +95,7 @@ pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<Opt
 fn check_names(timeline: &str, expects: &str) -> Result<Option<Flaw>, Flaw> {
     let both = Document::parse(&format!("{timeline}\n{expects}"));
     let known = parse(timeline).timeline.cast.clients;
-    match both.parsed.timeline.cast.clients.iter().find(|name| !known.contains(name)) {
+    match both.parsed().timeline.cast.clients.iter().find(|name| !known.contains(name)) {
         Some(name) => Err(Flaw::unreadable(
             Spot::Whole,
             bilingual!(zh: "时间线里没有{name}：请检查拼写", en: "the timeline has no {name}: check the spelling"),

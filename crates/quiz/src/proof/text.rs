@@ -21,7 +21,7 @@ pub(super) fn check_readable(document: &Document) -> Result<(), Flaw> {
 /// The first warning of a readable text. With one, it may give its answer for another reason than its author means.
 pub(super) fn first_warning(document: &Document) -> Option<Flaw> {
     // Lines may well be grouped by client, since the search tries every order.
-    let warning = document.diagnostics.iter().find(|found| found.code() != Code::OutOfOrder)?;
+    let warning = document.diagnostics().iter().find(|found| found.code() != Code::OutOfOrder)?;
     // Such a text is tried as it's written. It only doesn't show what its author thinks.
     if matches!(warning.code(), Code::IdleClient | Code::IgnoredFault) {
         return Some(Flaw::unproved(line(warning), message(warning)));
@@ -36,10 +36,10 @@ pub(super) fn first_slip(text: &str) -> Option<Flaw> {
 }
 
 fn unmet_expectation(document: &Document) -> Option<Flaw> {
-    if document.is_program {
+    if document.is_program() {
         return None;
     }
-    let timeline = &document.parsed.timeline;
+    let timeline = &document.parsed().timeline;
     let run = fencelab::run(timeline);
     let unmet = run.expectations.iter().find(|expected| !expected.passed)?;
     let message = Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang));

@@ -151,9 +151,9 @@ impl Trial {
 
     /// The timeline in which its workers run one after the other, without a timeline's pauses and faults.
     pub(super) fn in_turns(&self) -> Option<String> {
-        match &self.document.program {
+        match self.document.program() {
             Some(program) => Some(program.in_turn()),
-            None => Some(program_of(&self.document.parsed)?.in_turn()),
+            None => Some(program_of(self.document.parsed())?.in_turn()),
         }
     }
 

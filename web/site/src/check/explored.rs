@@ -33,10 +33,10 @@ pub fn read(place: &str, text: &str, report: &mut Report) -> Option<Document> {
         report.problem(place, Words::of(|lang| error.message(lang)));
     }
     for diagnostic in
-        document.diagnostics.iter().filter(|found| found.severity == Severity::Warning)
+        document.diagnostics().iter().filter(|found| found.severity == Severity::Warning)
     {
         // A timeline is one order, which may leave a goal's row alone. A program stands for all orders.
-        let has_idle_goal = document.is_program && diagnostic.code() == Code::UnwrittenGoal;
+        let has_idle_goal = document.is_program() && diagnostic.code() == Code::UnwrittenGoal;
         if has_idle_goal || !diagnostic.is_pitfall() {
             report.unproved(place, Words::of(|lang| diagnostic.message(lang)));
         }
@@ -53,7 +53,7 @@ pub fn expect(
     report: &mut Report,
 ) -> Option<String> {
     let document = read(place, text, report)?;
-    let explored = explore::report(&document.parsed, options, &mut |_| ControlFlow::Continue(()));
+    let explored = explore::report(document.parsed(), options, &mut |_| ControlFlow::Continue(()));
     report.counts.add("explored texts", 1);
     let found = explored.as_ref().map_or(Answer::Stopped, |explored| explored.answer);
     let is_decided = matches!(found, Answer::Broken | Answer::Safe);

@@ -79,10 +79,10 @@ impl Change<String> {
     /// Grades a text without errors, and says why in a sentence.
     #[must_use]
     pub fn outcome(&self, answer: &Document, lang: Lang) -> Outcome {
-        if answer.is_program {
+        if answer.is_program() {
             return Outcome::not_a_timeline(lang);
         }
-        let grade = self.grade(answer.parsed.text(), lang);
+        let grade = self.grade(answer.parsed().text(), lang);
         let texts = |is_met: bool| -> Vec<String> {
             let goals = grade.goals.iter().filter(|goal| goal.is_met == is_met);
             goals.map(|goal| goal.text.clone()).collect()
@@ -97,7 +97,7 @@ impl Change<String> {
                     say!(lang, zh: "没有达到目标：{unmet}。", en: "Goal not met: {unmet}."),
                 )
             }
-            (None, true) if fencelab::run(&answer.parsed.timeline).cut => Outcome::cut(lang),
+            (None, true) if fencelab::run(&answer.parsed().timeline).cut => Outcome::cut(lang),
             (None, true) => Outcome::met(&texts(true), lang),
         }
     }
@@ -223,9 +223,9 @@ impl Change<String> {
     fn check_lease(&self, text: &str, lang: Lang) -> Result<(), Objection> {
         let Some(leases) = Leases::of(&parse(&self.timeline).timeline) else { return Ok(()) };
         let answer = Document::parse(text);
-        leases.check_expiry(&answer.parsed, lang)?;
+        leases.check_expiry(answer.parsed(), lang)?;
         match leases.put_back(&answer) {
-            Some(shortened) if holds(shortened.parsed.text(), &self.goal) != Ok(true) => {
+            Some(shortened) if holds(shortened.parsed().text(), &self.goal) != Ok(true) => {
                 Err(Objection::AvoidsExpiry(only_postpones(lang)))
             }
             _ => Ok(()),

@@ -52,7 +52,7 @@ pub(super) fn view(parts: &LabView, outcome: &str, impact: Impact) -> Html {
 fn example(parts: &LabView) -> Option<Html> {
     let (example, words) = (parts.model.example.as_ref()?, parts.context.words());
     let way_back =
-        if parts.model.document.is_program { words.show_in_turn } else { words.leave_example };
+        if parts.model.document.is_program() { words.show_in_turn } else { words.leave_example };
     Some(html! {
         <>
             <p>{ with_code(&example.title) }</p>

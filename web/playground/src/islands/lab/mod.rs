@@ -206,7 +206,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     let words = context.words();
     translatable(html! {
         <div class="fl fl-lab" role="group" ref={root.clone()} lang={props.lang.as_tag()} aria-label={words.editor}
-            data-key={autosave.key()} data-program={model.document.is_program.then_some("")} data-panel={screen.panel.as_text()}
+            data-key={autosave.key()} data-program={model.document.is_program().then_some("")} data-panel={screen.panel.as_text()}
             data-playing={model.is_playing().then_some("")} onkeydown={shortcuts(context)}>
             <p class="fl-said" role="status" aria-live="polite">{ said }</p>
             <p class="fl-hidden" id={format!("{}-how", context.id)}>{ if model.story.is_of_other_text() { words.text_only } else { words.how } }</p>

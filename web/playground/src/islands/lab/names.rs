@@ -11,7 +11,8 @@ pub type Renames = Vec<(String, String)>;
 
 /// The names of `original` that are different in `text`. Names are matched by their order.
 pub fn renames(original: &str, text: &str) -> Renames {
-    let [before, after] = [original, text].map(|text| Document::parse(text).parsed.timeline.cast);
+    let [before, after] =
+        [original, text].map(|text| Document::parse(text).parsed().timeline.cast.clone());
     let kinds = [
         (before.clients, after.clients),
         (before.locks, after.locks),
@@ -34,7 +35,7 @@ pub fn reversed(renames: &Renames) -> Renames {
 #[must_use]
 pub fn renamed(text: &str, renames: &Renames) -> String {
     let document = Document::parse(text);
-    let pieces = document.parsed.pieces.iter().map(|piece| {
+    let pieces = document.parsed().pieces.iter().map(|piece| {
         let spelling = spelling(piece, text);
         let found = renames.iter().find(|(old, _)| Some(old) == spelling.as_ref());
         found.map_or(piece.span.of(text), |(_, new)| new.as_str())
@@ -76,8 +77,8 @@ fn spelling(piece: &Piece, text: &str) -> Option<String> {
 }
 
 fn spellings(document: &Document) -> impl Iterator<Item = String> {
-    let text = document.parsed.text();
-    document.parsed.pieces.iter().filter_map(move |piece| spelling(piece, text))
+    let text = document.parsed().text();
+    document.parsed().pieces.iter().filter_map(move |piece| spelling(piece, text))
 }
 
 /// What a word of the reader's own choice stands for.
@@ -114,7 +115,7 @@ impl Name {
 
 /// The names that stand in a text, kind by kind. A lock or a store that the text only implies has none.
 pub fn names_in(document: &Document) -> Vec<Name> {
-    let cast = &document.parsed.timeline.cast;
+    let cast = &document.parsed().timeline.cast;
     let kinds = [
         (NameKind::Worker, &cast.clients),
         (NameKind::Lock, &cast.locks),
@@ -136,7 +137,7 @@ pub fn names_in(document: &Document) -> Vec<Name> {
 }
 
 fn kind_of_quoted(document: &Document, text: &str) -> NameKind {
-    let figure = document.parsed.figure();
+    let figure = document.parsed().figure();
     if figure.title.as_deref() == Some(text) {
         NameKind::Title
     } else if figure.ask.as_deref() == Some(text) {
@@ -153,7 +154,7 @@ fn kind_of_quoted(document: &Document, text: &str) -> NameKind {
 /// The text with one name replaced. `None` if the text already has the new name, or would tell another story with it.
 pub fn try_rename(document: &Document, old: &Name, new: &str) -> Option<String> {
     let new = Name { kind: old.kind, text: new.to_owned() };
-    let result = renamed(document.parsed.text(), &vec![(old.spelled(), new.spelled())]);
+    let result = renamed(document.parsed().text(), &vec![(old.spelled(), new.spelled())]);
     let after = Document::parse(&result);
     let expected =
         names_in(document).into_iter().map(|it| if it == *old { new.clone() } else { it });

@@ -18,7 +18,7 @@ const MARGIN: Ms = Ms(1_000);
 
 pub fn view(parts: &LabView) -> Option<Html> {
     let LabView { model, context, .. } = *parts;
-    if model.document.is_program || !model.is_current() {
+    if model.document.is_program() || !model.is_current() {
         return None;
     }
     let own = match model.example {

@@ -57,7 +57,7 @@ fn answer(parts: &LabView) -> Html {
         Request::Found(example) => Action::Found(example),
         Request::Proved => Action::Proved,
         Request::Show(example) => Action::ShowExample(example),
-        Request::Fix(text) => Action::Follow(without_old_expectations(&before.parsed, text)),
+        Request::Fix(text) => Action::Follow(without_old_expectations(before.parsed(), text)),
         Request::OpenProgram(text) => Action::Follow(text),
         Request::Close => Action::Explore(false),
     });
@@ -84,5 +84,5 @@ fn caveat(model: &Model, context: &Context) -> &'static str {
 fn has_only_blind_writes(model: &Model) -> bool {
     let mut events = model.story.run.events.iter();
     let has_read = events.any(|event| matches!(event.kind, EventKind::ReadServed { .. }));
-    !model.document.is_program && !model.story.cast().values.is_empty() && !has_read
+    !model.document.is_program() && !model.story.cast().values.is_empty() && !has_read
 }

@@ -28,7 +28,7 @@ fn sentence(parts: &LabView, moved: &[MovedLine]) -> String {
 }
 
 fn described(parts: &LabView, moved: MovedLine) -> Option<String> {
-    let parsed = &parts.model.document.parsed;
+    let parsed = parts.model.document.parsed();
     let line = parsed.timeline.lines.iter().find(|line| line.number == moved.line)?;
     let step = line.span.of(parsed.text());
     let time = parts.layout.spell(moved.to);

@@ -75,7 +75,7 @@ fn verdict(
     (mut sentence, impact): (String, Impact),
 ) -> Html {
     let LabView { model, context, .. } = *parts;
-    if impact != Impact::Nothing && !model.document.is_program {
+    if impact != Impact::Nothing && !model.document.is_program() {
         let named = Story::with_names(&model.text, &names_with_articles(&figure.names));
         if let Some(resent) = named.resend_sentence(context.lang) {
             return head::view(parts, &resent, Impact::Risk);

@@ -44,7 +44,7 @@ pub(super) fn add_button(parts: &LabView) -> Html {
         context.tell(Action::Spot(spot));
     });
     html! {
-        <button type="button" name="add" hidden={model.document.is_program} disabled={spot.is_none()} {onclick}>{ parts.context.words().add_step }</button>
+        <button type="button" name="add" hidden={model.document.is_program()} disabled={spot.is_none()} {onclick}>{ parts.context.words().add_step }</button>
     }
 }
 

@@ -31,7 +31,9 @@ impl Model {
     /// Whether the reader's own timeline already ends in the example's harm. If so, the picture stays, because the example
     /// would replace the reader's times with shorter ones. An unedited text always shows the example.
     fn already_shows(&self, example: &Example) -> bool {
-        if self.document.is_program || !self.document.is_readable() || *self.text == *self.original
+        if self.document.is_program()
+            || !self.document.is_readable()
+            || *self.text == *self.original
         {
             return false;
         }

@@ -202,7 +202,7 @@ impl Model {
     /// The text, as it was before a drag that's still going on.
     #[must_use]
     pub fn settled_text(&self) -> &str {
-        self.drag.as_ref().map_or(&self.text, |drag| drag.document.parsed.text())
+        self.drag.as_ref().map_or(&self.text, |drag| drag.document.parsed().text())
     }
 
     /// The document of [`Self::settled_text`].
@@ -292,8 +292,10 @@ impl Model {
         self.text = text;
         self.waited_until = Ms::ZERO;
         // A slider or a field moves lines without sorting them, so times that go backward are then no sign of a typo.
-        if self.is_of_figure || !self.moved_lines().is_empty() {
-            document.diagnostics.retain(|found| found.code() != Code::OutOfOrder);
+        if let Document::Timeline(_, diagnostics) = &mut document
+            && (self.is_of_figure || !self.moved_lines().is_empty())
+        {
+            diagnostics.retain(|found| found.code() != Code::OutOfOrder);
         }
         self.document = Rc::new(document);
         if self.is_current() {
@@ -378,7 +380,7 @@ impl Model {
 
     fn end_drag(&mut self, keep: bool) {
         let Some(drag) = self.drag.take() else { return };
-        let before = drag.document.parsed.text();
+        let before = drag.document.parsed().text();
         if !keep {
             self.show(before.to_owned());
         } else if self.text != before {
@@ -445,7 +447,7 @@ impl Model {
     }
 
     fn add_line(&mut self, edit: &Edit) {
-        let line = self.document.parsed.line_of(edit.span.start)
+        let line = self.document.parsed().line_of(edit.span.start)
             + u32::from(edit.text.starts_with(is_newline));
         self.change(edit.apply(&self.text), None);
         let mut stops = self.story.stops.iter();
@@ -481,7 +483,7 @@ impl Model {
 /// What to draw for a saved text with mistakes: its other lines or, if those tell no story, the lesson's text.
 fn readable_part(faulty: &Document, original: &str) -> Document {
     let is_faulty = |number: u32| faulty.errors().any(|error| error.line == number);
-    let lines = (0..).zip(faulty.parsed.text().lines());
+    let lines = (0..).zip(faulty.parsed().text().lines());
     let kept: Vec<&str> =
         lines.map(|(number, line)| if is_faulty(number) { "" } else { line }).collect();
     let rest = Document::parse(&kept.join("\n"));

@@ -51,7 +51,7 @@ impl Model {
 
     /// Replays the same story under another rule.
     pub(super) fn set_policy(&mut self, store: StoreId, policy: Policy) {
-        let edit = set_policy(&self.document.parsed, store, policy);
+        let edit = set_policy(self.document.parsed(), store, policy);
         if let Some(edit) = edit.filter(|_| self.is_current()) {
             let waited_until = self.waited_until;
             self.change(edit.apply(&self.text), None);

@@ -349,7 +349,7 @@ fn a_text_that_cannot_be_read_keeps_the_last_good_picture() {
     let model = does([Action::Type(SEED.replace("A pause", "A pasue"))]);
     assert!(!model.is_current());
     assert_eq!(model.story, seed().story);
-    let fix = model.document.diagnostics[0].fix.clone().expect("it is a slip of the hand");
+    let fix = model.document.diagnostics()[0].fix.clone().expect("it is a slip of the hand");
     let mended = Rc::new(model).reduce(Action::Apply(fix));
     assert_eq!(mended.text, SEED);
     assert!(mended.is_current());
@@ -530,6 +530,6 @@ fn the_lab_does_not_warn_of_the_order_of_lines_that_it_has_moved() {
     let text = format!("{LATE}17s A write \"older\"\n");
     let lease = HandleId { kind: HandleKind::LeaseEnd, line: 0 };
     let model = Rc::new(Model::new(&text, &text)).reduce(Action::Set(lease, Ms(60_000)));
-    assert_eq!(model.document.diagnostics, []);
-    assert_eq!(Model::new("", &model.text).document.diagnostics.len(), 1);
+    assert_eq!(model.document.diagnostics(), []);
+    assert_eq!(Model::new("", &model.text).document.diagnostics().len(), 1);
 }

@@ -21,8 +21,11 @@ pub fn view(model: &Model, context: &Context) -> Shape {
     };
     let kept = all.iter().filter(|verdict| verdict.holds()).count();
     let goals = model.story.parsed.timeline.goals.iter().map(|it| goal(model, context, it));
-    let title =
-        if model.document.is_program && model.example.is_none() { "fl-title" } else { "fl-hidden" };
+    let title = if model.document.is_program() && model.example.is_none() {
+        "fl-title"
+    } else {
+        "fl-hidden"
+    };
     let passed = [words.passed, colon(context.lang), &kept.to_string()].concat();
     Shape::new("div")
         .class("fl-verdicts")

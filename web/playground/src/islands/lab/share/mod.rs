@@ -120,7 +120,7 @@ fn export_request(
 /// A figure can't show a program, so others get the run that's in the picture.
 fn figure_text(model: &Model, lang: wording::Lang) -> String {
     let text = model.story.parsed.text();
-    let workers = model.document.program.iter().flat_map(|program| &program.workers);
+    let workers = model.document.program().into_iter().flat_map(|program| &program.workers);
     let mut instructions = workers.flat_map(|worker| &worker.code);
     let has_condition = instructions.any(|it| matches!(it, Instruction::Unless(..)));
     if has_condition { format!("{}\n{text}", one_run_comment(lang)) } else { text.to_owned() }

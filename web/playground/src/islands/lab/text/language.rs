@@ -38,7 +38,7 @@ const COMMON: [&str; 6] = ["acquire", "release", "read", "write", "work", "pause
 
 impl Language for TimelineLanguage {
     fn text(&self) -> &str {
-        self.document.parsed.text()
+        self.document.parsed().text()
     }
 
     fn lines(&self, numbers: Range<u32>) -> Vec<Line> {
@@ -80,12 +80,12 @@ impl Language for TimelineLanguage {
         if is_other_code(&self.document) {
             return Vec::new();
         }
-        self.document.diagnostics.iter().map(|diagnostic| self.problem(diagnostic)).collect()
+        self.document.diagnostics().iter().map(|diagnostic| self.problem(diagnostic)).collect()
     }
 
     fn opens_block(&self, line: &str) -> bool {
         let code = line.split('#').next().unwrap_or_default();
-        code.trim_end().ends_with([':', '：']) && (self.document.is_program || is_program(line))
+        code.trim_end().ends_with([':', '：']) && (self.document.is_program() || is_program(line))
     }
 
     fn lit_line(&self) -> Option<u32> {
@@ -95,7 +95,7 @@ impl Language for TimelineLanguage {
 
 impl TimelineLanguage {
     fn line(&self, number: u32) -> Line {
-        let parsed = &self.document.parsed;
+        let parsed = self.document.parsed();
         let whole = parsed.whole_line(number);
         let first = parsed.pieces.partition_point(|piece| piece.span.end <= whole.start);
         let own = parsed.pieces[first..].iter().take_while(|piece| piece.span.start < whole.end);
@@ -167,7 +167,7 @@ impl TimelineLanguage {
 
     /// The line of a program that each worker is at, while the reader steps through a run.
     fn workers(&self) -> Vec<(u32, ClientId)> {
-        let (Some(program), Some(seen)) = (&self.document.program, self.seen) else {
+        let (Some(program), Some(seen)) = (self.document.program(), self.seen) else {
             return Vec::new();
         };
         let mut positions = program.positions(self.story.timeline(), &self.story.run);
@@ -195,7 +195,7 @@ impl TimelineLanguage {
     }
 
     fn spot(&self, byte: u32) -> Spot {
-        let parsed = &self.document.parsed;
+        let parsed = self.document.parsed();
         let line = parsed.line_of(byte);
         let before = Span { start: parsed.whole_line(line).start, end: byte }.of(parsed.text());
         (line, units_before(before, before.len()))

@@ -12,7 +12,7 @@ pub fn is_other_code(document: &Document) -> bool {
     let mut numbers: Vec<u32> = document.errors().map(|error| error.line).collect();
     numbers.sort_unstable();
     numbers.dedup();
-    let parsed = &document.parsed;
+    let parsed = document.parsed();
     let line =
         |number: &u32| parsed.whole_line(*number).of(parsed.text()).trim().to_ascii_lowercase();
     let lines: Vec<String> = numbers.iter().map(line).collect();
@@ -21,7 +21,7 @@ pub fn is_other_code(document: &Document) -> bool {
     };
     let has_call = |line: &&String| line.contains('(') && line.ends_with([')', ';', '{', ':']);
     // In a program, a call is more likely to be a slip.
-    lines.iter().any(is_sql) || !document.is_program && lines.iter().filter(has_call).count() > 1
+    lines.iter().any(is_sql) || !document.is_program() && lines.iter().filter(has_call).count() > 1
 }
 
 /// The one item of the list of problems.

@@ -10,7 +10,7 @@ use fencelab_diagram::words::colon;
 use yew::prelude::*;
 
 pub(super) fn view(props: &NotesProps) -> Html {
-    let problems = props.document.diagnostics.iter().enumerate();
+    let problems = props.document.diagnostics().iter().enumerate();
     let problems = problems.map(|(place, diagnostic)| problem(props, place, diagnostic));
     let problems: Vec<Html> = if pasted::is_other_code(&props.document) {
         vec![pasted::problem(props.context.lang)]
@@ -44,7 +44,7 @@ fn way(props: &NotesProps, diagnostic: &Diagnostic) -> Html {
     let (document, editor) = (props.document.clone(), props.editor.clone());
     let start = diagnostic.span.start as usize;
     let onclick =
-        Callback::from(move |_: MouseEvent| editor.select(document.parsed.text(), start..start));
+        Callback::from(move |_: MouseEvent| editor.select(document.parsed().text(), start..start));
     html! { <button type="button" class="fl-way" {onclick}>{ line }</button> }
 }
 
@@ -54,7 +54,7 @@ fn fix(props: &NotesProps, diagnostic: &Diagnostic) -> Option<Html> {
     let NotesProps { document, editor, context, .. } = props.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         let end = edit.span.start as usize + edit.text.len();
-        editor.select(&edit.apply(document.parsed.text()), end..end);
+        editor.select(&edit.apply(document.parsed().text()), end..end);
         context.tell(Action::Apply(edit.clone()));
     });
     Some(html! { <button type="button" {onclick}>{ with_code(&label) }</button> })
