@@ -5,18 +5,21 @@ use crate::{
     explore::{self, Assumptions},
     files,
 };
-use fencelab::{explore::Explorer, program::is_program, say, wording::Lang};
+use fencelab::{
+    explore::Explorer, program::Document, say, timeline::with_plain_line_ends, verdict::Expected,
+    wording::Lang,
+};
 use fencelab_homework::{Exercise, GradeKind, Options, SqlAssignment};
-use fencelab_lesson::{grader::Assignment, holds};
+use fencelab_lesson::{
+    has_line, holds,
+    judge::{self, ANSWER_STATES_MAX, Reason, Start},
+};
 use fencelab_site::{LevelExercise, Problem};
 use std::path::{Path, PathBuf};
 
-/// Lower than for `explore`, since it applies to each submission.
-const STATES_MAX: u32 = 100_000;
-
 /// What to grade, and how.
 #[derive(clap::Args)]
-#[command(mut_arg("states", |flag| flag.help(format!("Stop after this many states, in each submission [default: {STATES_MAX}]"))))]
+#[command(mut_arg("states", |flag| flag.help(format!("Stop after this many states, in each submission [default: {ANSWER_STATES_MAX}]"))))]
 pub struct Arguments {
     /// A question of your lessons (my-lessons/02-timeline/ID), a level or challenge (its file, or one of our ids, such as sql-price), a program or timeline, or an SQL script
     exercise: PathBuf,
@@ -94,7 +97,6 @@ fn read_exercise(
     assumptions: &Assumptions,
     lang: Lang,
 ) -> Result<Exercise, String> {
-    let explorer = assumptions.or_states(STATES_MAX).explorer();
     let refuse = |why: String| files::about(path, &why, lang);
     let as_on_its_page = || {
         let flag = assumptions.given().next().or((!keep.is_empty()).then_some("--keep"));
@@ -109,7 +111,7 @@ fn read_exercise(
     let exercise = if let Some(level) = level_at(path) {
         let level = level.map_err(list)?;
         as_on_its_page()?;
-        of_level(level, explorer, lang).map_err(refuse)?
+        of_level(level, lang).map_err(refuse)?
     } else if let Some(item) = fencelab_site::exercise(path) {
         let item = item.map_err(list)?.in_lang(lang);
         as_on_its_page()?;
@@ -128,13 +130,14 @@ fn read_exercise(
     Ok(exercise)
 }
 
-fn of_level(level: LevelExercise, explorer: Explorer, lang: Lang) -> Result<Exercise, String> {
+fn of_level(level: LevelExercise, lang: Lang) -> Result<Exercise, String> {
     Ok(match level {
         LevelExercise::Sql(text, exercise, settings) => {
             Exercise::Sql(SqlAssignment::new(text, exercise, settings, lang)?)
         }
         LevelExercise::Review(level, result) => {
-            Exercise::File(Box::new(Assignment::of_level(level, result, explorer, lang)?))
+            let unknown = || say!(lang, zh: "这一关的property或faults不存在", en: "the level names a property or a fault that doesn't exist");
+            Exercise::File(Box::new(level.exercise(result).ok_or_else(unknown)?))
         }
     })
 }
@@ -146,20 +149,20 @@ fn of_file(
     assumptions: &Assumptions,
     lang: Lang,
 ) -> Result<Exercise, String> {
-    let limited = assumptions.or_states(STATES_MAX);
+    let limited = assumptions.or_states(ANSWER_STATES_MAX);
     if !crate::sql::is_sql(path, &text) {
-        let assignment = Assignment::new(&text, keep, limited.explorer(), lang)?;
-        if !assignment.uses_explorer()
+        let start = start_of(&text, keep, limited.explorer(), lang)?;
+        if start.is_to_break()
             && let Some(flag) = assumptions.given().next()
         {
             return Err(say!(lang,
                 zh: "{flag}在这里不起作用：这道题要学生复现问题，每份答案只运行一次",
                 en: "{flag} has no effect here: the exercise is to break a timeline, so each answer is run once"));
         }
-        if !is_program(&text) {
+        if !start.document.is_program() {
             assumptions.fit_timeline(lang)?;
         }
-        return Ok(Exercise::File(Box::new(assignment)));
+        return Ok(Exercise::File(Box::new(judge::Exercise::of_file(start))));
     }
     if !keep.is_empty() {
         return Err(say!(lang,
@@ -168,6 +171,37 @@ fn of_file(
     }
     let exercise = Box::new(fencelab_sql::Exercise::read(&text));
     Ok(Exercise::Sql(SqlAssignment::new(text, exercise, limited.for_sql(lang)?, lang)?))
+}
+
+/// Reads the instructor's timeline or program, or says why it's no exercise.
+fn start_of(text: &str, keep: &[String], explorer: Explorer, lang: Lang) -> Result<Start, String> {
+    let document = Document::parse(&with_plain_line_ends(text.trim_start_matches('\u{feff}')));
+    if let Some(error) = document.errors().next() {
+        return Err(Reason::Unreadable(Box::new(error.clone())).message(lang));
+    }
+    if let Some(words) = keep.iter().find(|words| !has_line(&Document::format(text), words)) {
+        return Err(
+            say!(lang, zh: "--keep：没有以“{words}”开头的行", en: "--keep: no line begins with `{words}`"),
+        );
+    }
+
+    let timeline = &document.parsed().timeline;
+    // Students may replace what's behind an arrow, so an unmet one would be a goal that nobody checks.
+    let mut results = fencelab::run(timeline).expectations.into_iter();
+    if let Some(unmet) =
+        results.find(|result| !result.passed && matches!(result.expected, Expected::Claim(_)))
+    {
+        let line = unmet.line + 1;
+        return Err(say!(lang,
+            zh: "第{line}行：箭头后面的预期不算目标。改成实际发生的结果，再把目标写成expect行，例如expect A rejected",
+            en: "line {line}: what's behind an arrow is no goal. Say there what happens, and write the goal as a line such as `expect A rejected`"));
+    }
+    if !document.is_program() && timeline.expects.is_empty() && timeline.goals.is_empty() {
+        return Err(say!(lang,
+            zh: "题目没有目标：加上expect、always或finally行",
+            en: "the exercise has no goal: add an `expect`, `always` or `finally` line"));
+    }
+    Ok(Start { explorer, keep: keep.to_vec(), ..Start::new(document, false, ANSWER_STATES_MAX) })
 }
 
 /// The level in this file, or ours with this id. A file or a lesson of that name comes first.

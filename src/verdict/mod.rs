@@ -27,7 +27,9 @@ pub use headline::Headline;
 pub(crate) use outage::{Outage, OutageCause};
 pub use outcome::{Impact, Outcome};
 pub(crate) use waits::{Starved, Stuck, Wait, deadlock, starved};
-pub(crate) use watch::{Forgets, Seen, Watch, locks_out};
+#[doc(hidden)]
+pub use watch::locks_out;
+pub(crate) use watch::{Forgets, Seen, Watch};
 pub(crate) use worst::job_twice;
 
 #[doc(hidden)]

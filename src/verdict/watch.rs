@@ -231,8 +231,9 @@ impl StoreJudges {
     }
 }
 
-/// Whether a store locks out a lock holder in this run.
-pub(crate) fn locks_out(events: &[Event]) -> bool {
+/// Whether a store locks out a lock holder in this run. A conflict with a version or a unique key doesn't.
+#[must_use]
+pub fn locks_out(events: &[Event]) -> bool {
     let (mut judge, mut moment) = (RefusedHolders::default(), Moment::default());
     events.iter().any(|event| {
         let is_refused = judge.see(&moment, event).is_some();

@@ -15,6 +15,8 @@ mod flags;
 mod folders;
 mod grade;
 mod gradebook;
+mod judge;
+mod lazy_student;
 mod leases;
 mod lessons;
 mod manual;

@@ -1,7 +1,7 @@
 //! What the generator and the pages both know about a lesson: its questions and levels, how answers are graded, and
 //! what is stored about a reader. Each folder may use only those that come before it in docs/contributing/architecture.md.
 
-pub mod grader;
+pub mod judge;
 pub mod level;
 pub mod question;
 pub mod record;
@@ -18,7 +18,7 @@ pub use timeline::{
     denied::denied_writes,
     expect::{ClaimError, goes_wrong, holds},
     fact::{fact, handle},
-    lines::{lines_changed, meanings},
+    lines::{has_line, lines_changed, meanings},
     names::{has_name, rename},
     setting::has_tokens,
 };

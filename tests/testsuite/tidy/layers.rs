@@ -92,8 +92,8 @@ const LAYERS: [Folder; 17] = [
             "bilingual | texts | Words",
             "text",
             "timeline | sql",
+            "judge",
             "level",
-            "grader",
             "question",
             "record",
             "review",
@@ -107,7 +107,7 @@ const LAYERS: [Folder; 17] = [
         ..Folder::DEFAULT
     },
     Folder {
-        path: "crates/lesson/src/grader",
+        path: "crates/lesson/src/judge",
         cycles: Cycles::NoneBetweenFiles,
         may_use_parent: false,
         imports_min: 20,
@@ -453,7 +453,7 @@ fn one_wrong_import_in_any_folder_is_found() {
         ("cli/homework/src", "read", "report"),
         ("cli/homework/src", "read/new", "read/Item"),
         ("crates/sql/src", "server", "embedded"),
-        ("crates/lesson/src/grader", "grader/new", "grader/Item"),
+        ("crates/lesson/src/judge", "judge/new", "judge/Item"),
         ("crates/lesson/src", "question/claim", "record/key"),
         ("web/playground/src/islands/quiz/kinds", "islands/quiz/kinds/claim", "ui/storage"),
         ("web/site/src", "content", "render"),

@@ -1,10 +1,10 @@
-//! The instructor's exercise, which hands each answer to its grader.
+//! The instructor's exercise, which hands each answer to its judge.
 
 use super::{grade::Grade, sql::SqlAssignment};
 use crate::extract::starter_code::StarterCode;
 use fencelab::{program::Document, say, wording::Lang};
 use fencelab_lesson::{
-    grader::{Assignment, Outcome, first_error},
+    judge::{self, Limit},
     question::Change,
 };
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -14,7 +14,7 @@ pub enum Exercise {
     /// A question of a lesson.
     Question(Box<Change<String>>),
     /// A program, a timeline or a level.
-    File(Box<Assignment>),
+    File(Box<judge::Exercise>),
     /// An SQL script or a challenge.
     Sql(SqlAssignment),
 }
@@ -29,19 +29,24 @@ impl Exercise {
     pub(crate) fn starter(&self) -> StarterCode<'_> {
         match self {
             Self::Question(item) => StarterCode::Document(&item.timeline),
-            Self::File(assignment) => StarterCode::Document(assignment.text()),
+            Self::File(exercise) => StarterCode::Document(exercise.start.document.parsed().text()),
             Self::Sql(assignment) => StarterCode::Sql(&assignment.text, &assignment.exercise),
         }
     }
 
     fn judge(&self, text: &str, lang: Lang) -> Grade {
-        let if_readable = |grade: &dyn Fn(&Document) -> Outcome| {
-            let document = Document::parse(&self.starter().completed(text));
-            first_error(&document, lang).map_or_else(|| grade(&document).into(), Grade::Fail)
-        };
+        let whole = || self.starter().completed(text);
         match self {
-            Self::Question(item) => if_readable(&|answer| item.outcome(answer, lang)),
-            Self::File(assignment) => if_readable(&|answer| assignment.outcome(answer, lang)),
+            Self::Question(item) => Grade::of(&item.grade(&whole()), lang),
+            Self::File(exercise) => match exercise.grade(&Document::parse(&whole())) {
+                stopped @ judge::Grade::Undecided(Limit::States(_)) => {
+                    let why = stopped.message(lang);
+                    Grade::Stopped(
+                        say!(lang, zh: "{why}可以用--states调高上限。", en: "{why} Raise it with --states."),
+                    )
+                }
+                grade => Grade::of(&grade, lang),
+            },
             Self::Sql(assignment) => assignment.grade(text, lang),
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::extract::snippet::Certainty;
 use fencelab::{say, wording::Lang};
-use fencelab_lesson::grader::Outcome;
+use fencelab_lesson::judge;
 
 /// The result of one submission, with its reason.
 #[derive(Clone)]
@@ -59,6 +59,16 @@ impl GradeKind {
 }
 
 impl Grade {
+    /// The judge's grade in words.
+    pub fn of(grade: &judge::Grade, lang: Lang) -> Self {
+        let why = grade.message(lang);
+        match grade {
+            judge::Grade::Pass(_) => Self::Pass(why),
+            judge::Grade::Fail(_) => Self::Fail(why),
+            judge::Grade::Undecided(_) => Self::Stopped(why),
+        }
+    }
+
     pub fn kind(&self) -> GradeKind {
         match self {
             Self::Pass(_) => GradeKind::Pass,
@@ -97,15 +107,5 @@ impl Grade {
             (_, grade) => return grade,
         };
         Self::Unread(why)
-    }
-}
-
-impl From<Outcome> for Grade {
-    fn from(outcome: Outcome) -> Self {
-        match outcome {
-            Outcome::Pass(why) => Self::Pass(why),
-            Outcome::Fail(why) => Self::Fail(why),
-            Outcome::Stopped(why) => Self::Stopped(why),
-        }
     }
 }

@@ -1,12 +1,16 @@
 //! Asks the explorer about the versions of a level, and checks that its answers make a level.
 
 use super::{Pause, Verdict, Version, terms::Mistake};
-use crate::{text::Words, timeline::expect::checked};
+use crate::{
+    judge::{self, Grade, LevelGoal, Reason, Start, rules},
+    text::Words,
+};
 use fencelab::{
     explore::{
-        Answer, Explorer, Options, STATES_MAX,
+        Explorer, Options, STATES_MAX,
         game::{Action, Game, POSITIONS_MAX, Stake, Terms, schedule_to_text},
     },
+    program::Document,
     say,
     timeline::parse,
     wording,
@@ -34,29 +38,37 @@ pub(super) fn judge(
         })
     };
     let game = Game::new(program, terms.clone()).ok_or_else(unplayable)?;
-    let answer = game.answer(STATES_MAX);
-    if answer == Answer::Stopped || game.schedules().is_none() {
+    if game.schedules().is_none() {
         return Err(too_large());
     }
+    let goal = LevelGoal {
+        terms: terms.clone(),
+        result: result.to_owned(),
+        must: Words::default(),
+        condition: Words::default(),
+    };
+    let start = Start {
+        level: Some(goal),
+        ..Start::new(Document::parse(program), terms.short_pauses, STATES_MAX)
+    };
+    let grade = judge::judge(&start, &start.document, rules::PATCH);
+    let (verdict, unmet) = match (&grade, grade.reason()) {
+        (Grade::Pass(_), _) => (Verdict::Safe, Words::default()),
+        (_, Some(Reason::LevelBroken(_))) => (Verdict::Broken, Words::default()),
+        (_, Some(Reason::LevelIdle(unmet))) => {
+            (Verdict::Idle, Words::of(|lang| wording::expectation(&unmet.0, &unmet.1, lang)))
+        }
+        (_, Some(reason)) => return Err(Mistake::new("result", |lang| reason.message(lang))),
+        (_, None) => return Err(unplayable()),
+    };
+
     let shortest = game.shortest_break(&[]);
-    if shortest.is_some() != (answer == Answer::Broken) {
+    if shortest.is_some() != (verdict == Verdict::Broken) {
         return Err(unplayable());
     }
     let schedule = shortest.unwrap_or_else(|| game.in_turn());
-    let (timeline, _) = game.timeline(&schedule).ok_or_else(unplayable)?;
-    let schedule = schedule_to_text(&schedule);
-    if answer == Answer::Broken {
-        return Ok((Verdict::Broken, schedule, Words::default()));
-    }
-    let (parsed, claims) = checked(&timeline, result)
-        .map_err(|error| Mistake { path: "result".to_owned(), message: error.message })?;
-    Ok(match claims.iter().find(|it| !it.passed) {
-        None => (Verdict::Safe, schedule, Words::default()),
-        Some(claim) => {
-            let unmet = Words::of(|lang| wording::expectation(claim, &parsed.timeline.cast, lang));
-            (Verdict::Idle, schedule, unmet)
-        }
-    })
+    game.timeline(&schedule).ok_or_else(unplayable)?;
+    Ok((verdict, schedule_to_text(&schedule), unmet))
 }
 
 /// The shortest break of a program if pauses may outlast a lease.

@@ -17,9 +17,13 @@ pub use file::LevelFile;
 pub use listing::whole_diff;
 pub use terms::{Mistake, terms};
 
-use crate::text::Words;
+use crate::{
+    judge::{ANSWER_STATES_MAX, Exercise, LevelGoal, Start},
+    text::Words,
+};
 use fencelab::{
     explore::game::{Game, Stake, Terms, schedule_from_text},
+    program::Document,
     say,
     wording::Lang,
 };
@@ -187,6 +191,22 @@ impl Level {
     pub fn terms(&self) -> Option<Terms> {
         let faults = self.faults.iter().map(|it| it.parse().ok()).collect::<Option<_>>()?;
         Some(Terms::new(Stake::named(&self.property)?, self.short_pauses, faults))
+    }
+
+    /// Its program as homework. `result` has the `expect` lines for a run of the workers in turn. What wins on the
+    /// level's page passes there, too.
+    #[must_use]
+    pub fn exercise(&self, result: String) -> Option<Exercise> {
+        let condition = Words::of(|lang| self.condition(lang));
+        let goal = LevelGoal { terms: self.terms()?, result, must: self.must.clone(), condition };
+        let (code, patches) = self.versions.split_first()?;
+        let winners = patches.iter().filter(|patch| patch.verdict == Verdict::Safe);
+        Some(Exercise::of_file(Start {
+            solutions: winners.map(|patch| Document::parse(&patch.program)).collect(),
+            stake: Some(goal.terms.stake),
+            level: Some(goal),
+            ..Start::new(Document::parse(&code.program), self.short_pauses, ANSWER_STATES_MAX)
+        }))
     }
 
     /// Its `names` in one language.

@@ -15,18 +15,12 @@ use super::{
     texts::TextRole,
 };
 use crate::{
-    grader::{
-        Objection,
-        orders::{Unproved, unproved},
-    },
+    judge::{Grade, Reason, Start, judge, rules},
     text::Words,
-    timeline::{
-        expect::{final_claims, holds},
-        lines::lines,
-    },
+    timeline::{expect::holds, lines::has_line},
 };
 use fencelab::{
-    explore::{Explorer, Options},
+    explore::STATES_MAX,
     timeline::parse,
     wording::{self, Lang},
 };
@@ -178,40 +172,28 @@ impl Problems<'_> {
             }
         }
 
-        let start = lines(&change.timeline);
-        let is_there = |begin: &String| start.iter().any(|line| line.begins(begin));
+        let is_there = |words: &String| has_line(&change.timeline, words);
         self.add_if(is_met_already, ProblemCode::ThereAlready, path);
         self.add_if(!change.keep.iter().all(is_there), ProblemCode::KeepsNothing, path);
 
-        let grade = |lang| change.in_lang(lang).grade(&change.solution, lang);
-        let english = grade(Lang::En);
-        let breaks_own_rules =
-            matches!(english.objection, Some(Objection::NotKept(_) | Objection::NotOffered));
-        match english.objection {
-            _ if !english.is_met() || breaks_own_rules => {
-                self.add(ProblemCode::NoSolution, path, &Words::default());
-            }
-            // `orders` says more about a solution that fails in another order.
-            None | Some(Objection::Unproved(_)) => {}
-            Some(_) => {
-                let reason = |lang| grade(lang).objection.map(|objection| objection.message(lang));
-                let reason = Words::of(|lang| reason(lang).unwrap_or_default());
-                self.add(ProblemCode::SolutionRefused, path, &reason);
-            }
-        }
+        // `orders` says more about a solution that fails in another order.
+        let grade = change.grade(&change.solution);
+        let is_refused =
+            grade.reason().is_some_and(|reason| !matches!(reason, Reason::AnotherOrder(..)));
+        self.add_if(is_refused, ProblemCode::NoSolution, path);
         self.orders(path, &change.solution, &change.goal);
     }
 
     fn orders(&mut self, path: &str, timeline: &str, expects: &str) {
-        let explorer = Explorer::new(Options::default());
-        let Some(found) = unproved(timeline, &final_claims(timeline, expects), explorer) else {
-            return;
+        let key = Start::with_goal(timeline, expects, STATES_MAX);
+        let Some(&first) = key.ruled_out().first() else { return };
+        let grade = judge(&key, &key.document, rules::EVERY_ORDER);
+        let (code, harm) = match (&grade, grade.reason()) {
+            (Grade::Pass(_), _) => return,
+            (_, Some(Reason::AnotherOrder(harm, _))) => (ProblemCode::InOneOrderOnly, *harm),
+            _ => (ProblemCode::Unexplored, first),
         };
-        let code = match found {
-            Unproved::Happens(_) => ProblemCode::InOneOrderOnly,
-            Unproved::Stopped(..) => ProblemCode::Unexplored,
-        };
-        let harm = Words::of(|lang| wording::property(found.property(), lang).to_owned());
+        let harm = Words::of(|lang| wording::property(harm, lang).to_owned());
         self.add(code, path, &harm);
     }
 

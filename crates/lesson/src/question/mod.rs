@@ -16,8 +16,8 @@ mod quiz;
 mod texts;
 
 pub use change::{
-    Change, ChangeKind, Controls, Drag, Dragged, Grade, Hint, Offer, SolutionFlaw,
-    TYPED_STATES_MAX, Version, axis_end, plan,
+    Change, ChangeKind, Controls, Drag, Dragged, Hint, Offer, SolutionFlaw, Suggestion, Version,
+    axis_end, plan,
 };
 pub use check::{Problem, ProblemCode, check};
 pub use choice::Choice;

@@ -117,9 +117,7 @@ impl Question<String> {
     #[must_use]
     pub fn is_solved_by(&self, answer: &Answer) -> bool {
         match (&self.kind, answer) {
-            (Kind::Change(change), Answer::Changed(text)) => {
-                change.grade(text, Lang::En).is_right()
-            }
+            (Kind::Change(change), Answer::Changed(text)) => change.grade(text).is_pass(),
             (Kind::Order(order), Answer::Ordered(places)) => order.is_right(places),
             _ if self.has_several_answers() => *answer == self.right_answer(),
             _ => self.chosen(answer).is_some_and(|choice| self.is_right(choice)),

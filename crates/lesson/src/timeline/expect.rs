@@ -3,7 +3,7 @@
 use crate::{bilingual, text::Words};
 use fencelab::{
     Headline, say,
-    timeline::{Parsed, ast::FinalClaim, parse},
+    timeline::{Parsed, parse},
     verdict::{Checked, Impact},
     wording::Lang,
 };
@@ -38,13 +38,6 @@ pub fn goes_wrong(timeline: &str) -> bool {
     let parsed = parse(timeline);
     let headline = Headline::of(&parsed, &fencelab::run(&parsed.timeline));
     matches!(headline.impact(), Impact::Harm | Impact::Risk)
-}
-
-/// The `expect` lines of a claim about a timeline, parsed.
-pub(crate) fn final_claims(timeline: &str, claim: &str) -> Vec<FinalClaim> {
-    let expects = parse(&format!("{timeline}\n{claim}")).timeline.expects.into_iter();
-    let own = expects.filter(|expect| expect.span.start as usize > timeline.len());
-    own.map(|expect| expect.kind).collect()
 }
 
 /// Runs a timeline and checks each line of a claim about it.

@@ -43,6 +43,13 @@ impl Bare {
         words.collect::<Vec<_>>().join(" ")
     }
 
+    /// The kind and the name of what it declares, such as `store S`.
+    pub fn declares(&self) -> Option<[&str; 2]> {
+        let mut words = self.meaning.split(' ');
+        let kind = words.next().filter(|word| ["client", "lock", "store"].contains(word))?;
+        Some([kind, words.next()?])
+    }
+
     /// Whether it starts with these words, with or without its time or label.
     pub fn begins(&self, with: &str) -> bool {
         let with = spaced(&parse(with).pieces, with);
@@ -97,6 +104,12 @@ pub fn implied_writes(line: &Line) -> impl Iterator<Item = (Span, StoreId)> {
         }
         _ => None,
     })
+}
+
+/// Whether a line of a text begins with these words, with or without its time.
+#[must_use]
+pub fn has_line(text: &str, words: &str) -> bool {
+    lines(text).iter().any(|line| line.begins(words))
 }
 
 /// What each line of a text does, in plain words. Texts with the same meanings differ only in how they're typed.

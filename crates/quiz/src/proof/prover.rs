@@ -11,11 +11,15 @@ use super::{
 };
 use crate::limits::{BLOCK_STATES_MAX, EVENTS_MAX, PROOF_LINES_MAX, PROOF_STATES_MAX, WORKERS_MAX};
 use fencelab::{
-    explore::{Answer, Explorer, Problem, STATES_MAX},
+    explore::{Answer, Explorer, Problem, STATES_MAX, game::Stake},
     program::Document,
     timeline::ast::Property,
 };
-use fencelab_lesson::{Words, bilingual, grader::FixRules, level};
+use fencelab_lesson::{
+    Words, bilingual,
+    judge::{Departure, Reason, Start, judge, rules},
+    level,
+};
 use std::ops::ControlFlow;
 
 /// Runs SQL scripts, for which a reader's browser has no database.
@@ -203,7 +207,7 @@ impl<'a> Prover<'a> {
 
         // If a fix is empty because it does less work, that's the better reason to give.
         let same_story = match (fixed.trial().zip(unfixed.trial()), self.sql) {
-            (Some((fixed, unfixed)), _) => rules(unfixed, &with, fix).check(&fixed.document),
+            (Some((fixed, unfixed)), _) => check_story(unfixed, fixed, &with, fix),
             (None, sql) => sql.map_or(Ok(()), |sql| sql.check_work(&with, &without)),
         };
         if let Err(Words { zh, en }) = same_story {
@@ -389,16 +393,33 @@ fn new_assumption(fix: &FixProofs, claim: &ClaimProofs) -> Option<Flaw> {
     ))
 }
 
-fn rules<'t>(unfixed: &'t Trial, with: &Proof, fix: &FixProofs) -> FixRules<'t> {
+/// Judges a fix as an answer to the text without it.
+fn check_story(unfixed: &Trial, fixed: &Trial, with: &Proof, fix: &FixProofs) -> Result<(), Words> {
     let of_grants = [
         Property::AcknowledgedWriteLost,
         Property::TokensRegressed,
         Property::NonHolderWriteAccepted,
     ];
-    FixRules {
-        without: &unfixed.document,
-        short_pauses: with.short_pauses,
-        needs_lock: unfixed.harms().any(|harm| of_grants.map(Problem::Property).contains(&harm)),
-        has_limit: fix.has_limit,
+    // Harm that's defined by the order of grants would go unseen without the lock.
+    let needs_lock = unfixed.harms().any(|harm| of_grants.map(Problem::Property).contains(&harm));
+    let mut start = Start::new(unfixed.document.clone(), with.short_pauses, STATES_MAX);
+    start.stake = (!needs_lock).then_some(Stake::Goals);
+    let rules = [rules::FIX, if fix.has_limit { &[] } else { rules::FIX_WITHOUT_LIMIT }].concat();
+    let grade = judge(&start, &fixed.document, &rules);
+    if grade.is_pass() {
+        return Ok(());
     }
+
+    let Words { zh, en } = Words::of(|lang| grade.message(lang));
+    Err(match grade.reason() {
+        Some(Reason::EndlessLock(_)) => bilingual!(
+            zh: "{zh}如果这正是你的改法，请在它的局限（limit）里写明崩溃的后果。",
+            en: "{en} If you do mean such a lock, say in the fix's limit what a crash blocks.",
+        ),
+        Some(Reason::Step { how: Departure::Added, .. }) => bilingual!(
+            zh: "{zh}改法自己要记的东西，请写到另一个存储里。",
+            en: "{en} Put what the fix has to remember into a store of its own.",
+        ),
+        _ => Words { zh, en },
+    })
 }

@@ -7,14 +7,14 @@ use super::{
     verdict::{Flaw, Spot},
 };
 use fencelab::{
-    pick,
     program::Document,
     timeline::parse,
     wording::{self, Lang},
 };
 use fencelab_lesson::{
     Words, bilingual, holds,
-    question::{Change, SolutionFlaw, TYPED_STATES_MAX},
+    judge::{ANSWER_STATES_MAX, Reason},
+    question::{Change, SolutionFlaw},
 };
 
 /// Why an exercise is refused, and in which of its timelines.
@@ -136,33 +136,27 @@ fn split_goal(text: &str) -> (String, String) {
 }
 
 fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
-    let does_not_count = |Words { zh, en }| bilingual!(zh: "这个解法不算数。{zh}", en: "this solution doesn't count. {en}");
     match flaw {
         SolutionFlaw::ThereAlready => ExerciseFlaw::Start(Flaw::refuted(bilingual!(
             zh: "这条时间线已经达到了目标，读者无事可做：请改时间线，或者改`expect`行",
             en: "this timeline meets its goals already, so there's nothing to do: change it, or its `expect` lines",
         ))),
-        SolutionFlaw::Unmet(goals) => {
-            let Words { zh, en } = Words::of(|lang| {
-                let texts: Vec<_> = goals.iter().map(|goal| goal.in_lang(lang)).collect();
-                texts.join(pick!(lang, zh: "；", en: "; "))
-            });
-            ExerciseFlaw::Solution(Flaw::refuted(bilingual!(
-                zh: "这个解法没有达到目标：{zh}",
-                en: "this solution doesn't meet the goal: {en}",
-            )))
-        }
-        SolutionFlaw::FailsInAnotherOrder(reason) => {
-            ExerciseFlaw::Solution(Flaw::refuted(does_not_count(reason)))
-        }
-        SolutionFlaw::Refused(reason) => {
-            ExerciseFlaw::Solution(Flaw::unproved(Spot::Whole, does_not_count(reason)))
+        SolutionFlaw::Fails(reason) => {
+            let Words { zh, en } = Words::of(|lang| reason.message(lang));
+            let message =
+                bilingual!(zh: "这个解法不算数。{zh}", en: "this solution doesn't count. {en}");
+            ExerciseFlaw::Solution(match reason {
+                Reason::Unmet(_) | Reason::GoalUnreadable(..) | Reason::AnotherOrder(..) => {
+                    Flaw::refuted(message)
+                }
+                _ => Flaw::unproved(Spot::Whole, message),
+            })
         }
         SolutionFlaw::TooLarge => ExerciseFlaw::Solution(Flaw::untried(
             Spot::Whole,
             bilingual!(
-                zh: "`holds`要在每种顺序下都成立，可是顺序太多，没能试完（最多{TYPED_STATES_MAX}个状态）：请减少客户端或步骤",
-                en: "`holds` is about every order, and the search stopped before it had tried them all (at most {TYPED_STATES_MAX} states): use fewer clients or steps",
+                zh: "`holds`要在每种顺序下都成立，可是顺序太多，没能试完（最多{ANSWER_STATES_MAX}个状态）：请减少客户端或步骤",
+                en: "`holds` is about every order, and the search stopped before it had tried them all (at most {ANSWER_STATES_MAX} states): use fewer clients or steps",
             ),
         )),
     }

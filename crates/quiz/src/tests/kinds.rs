@@ -116,7 +116,7 @@ fn an_exercise_gets_its_slider_from_the_solution() {
     assert_eq!(to_break.kind, ChangeKind::Break);
     assert!(!to_break.timeline.contains("expect"));
     let dragged = to_break.controls.versions[0].timelines();
-    assert!(dragged.iter().any(|text| to_break.grade(text, Lang::En).is_right()));
+    assert!(dragged.iter().any(|text| to_break.grade(text).is_pass()));
 }
 
 #[test]
@@ -178,14 +178,11 @@ fn an_exercise_refuses_cheats_but_not_other_answers() {
         (&to_get_in, "token > seen", "any", false),
     ] {
         let text = changed(&exercise.timeline, &[(piece, by)]);
-        let grade = exercise.grade(&text, Lang::En);
-        assert_eq!(grade.is_right(), counts, "{text}\n{grade:?}");
+        let grade = exercise.grade(&text);
+        assert_eq!(grade.is_pass(), counts, "{text}\n{grade:?}");
     }
     let buttons = to_fix.controls.versions.iter().map(|version| &version.timeline);
-    assert_eq!(
-        Vec::from_iter(buttons.filter(|text| to_fix.grade(text, Lang::En).is_right())),
-        [&fenced]
-    );
+    assert_eq!(Vec::from_iter(buttons.filter(|text| to_fix.grade(text).is_pass())), [&fenced]);
     assert!(to_fix.controls.is_choice());
 }
 

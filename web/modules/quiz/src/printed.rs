@@ -61,7 +61,7 @@ fn facts(question: &Question<String>, lang: Lang) -> Vec<Passage> {
         }
         Kind::Choose(choose) => facts.extend(passages(question, &choose.facts)),
         Kind::Change(change) => {
-            let goals = change.grade(&change.timeline, lang).goals.into_iter();
+            let goals = change.goals(&change.timeline, lang).into_iter();
             facts.extend(goals.map(|goal| Passage::ListItem {
                 marker: words(lang).goal.to_owned(),
                 spans: vec![Span { text: goal.text, ..Span::default() }],

@@ -29,7 +29,7 @@ pub fn check(book: &Book, report: &mut Report) {
 
 fn exercise(place: &str, item: &Change<String>, report: &mut Report) {
     let versions = &item.controls.versions;
-    let is_right = |text: &String| item.grade(text, Lang::En).is_right();
+    let is_right = |text: &String| item.grade(text).is_pass();
     let states: Vec<String> = versions.iter().flat_map(Version::timelines).collect();
     if !states.iter().any(is_right) || item.controls.find(&item.solution).is_none() {
         report.problem(
@@ -119,7 +119,7 @@ mod tests {
     fn exercises_of_an_earlier_release_are_solved_with_controls() {
         let is_solved = |item: &Change<String>| {
             let mut states = item.controls.versions.iter().flat_map(Version::timelines);
-            states.any(|text| item.grade(&text, Lang::En).is_right())
+            states.any(|text| item.grade(&text).is_pass())
         };
         assert_eq!(old_exercises().iter().map(is_solved).collect::<Vec<_>>(), [true; 3]);
     }

@@ -121,7 +121,7 @@ fn groups<'b>(
         let exercises = groups.entry("exercises").or_default();
         for item in lesson.items().filter(|item| item.has_one_try()) {
             if let Kind::Change(change) = &item.kind {
-                exercises.push(changes(&change.in_lang(lang), lang));
+                exercises.push(changes(&change.in_lang(lang)));
             }
         }
     }
@@ -166,10 +166,10 @@ fn offers(item: &Question, gloomiest: &[String], lang: Lang) -> Vec<Offer> {
 }
 
 /// The options of an exercise. They name changes, so none is gloomier than another.
-fn changes(item: &Change<String>, lang: Lang) -> Vec<Offer> {
+fn changes(item: &Change<String>) -> Vec<Offer> {
     let offers = item.controls.versions.iter().skip(1).map(|version| Offer {
         length: version.text.chars().count(),
-        is_right: item.grade(&version.timeline, lang).is_right(),
+        is_right: item.grade(&version.timeline).is_pass(),
         ..Offer::default()
     });
     offers.collect()

@@ -32,8 +32,6 @@ pub struct Version<T> {
     pub drag: Option<Drag>,
     /// What to tell a reader for whom it doesn't work.
     pub feedback: T,
-    /// What the goal rules out and another order of events doesn't. Empty if there's nothing.
-    pub unproved: T,
 }
 
 /// A number to drag.

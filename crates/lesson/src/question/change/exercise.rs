@@ -66,7 +66,6 @@ impl<Text> Change<Text> {
                 timeline: version.timeline.clone(),
                 drag: version.drag,
                 feedback: convert(TextRole::Optional, &version.feedback),
-                unproved: convert(TextRole::Verbatim, &version.unproved),
             }
         });
         Change {

@@ -1,41 +1,24 @@
-//! Makes a whole exercise of a start, a goal and a solution: its kind, the lines that have to stay, and its controls.
+//! Makes a whole exercise of a start, a goal and a solution: its kind and its controls.
 
 use super::{
     exercise::{Change, ChangeKind},
-    grade::TYPED_STATES_MAX,
-    plan::{derived, explored},
+    plan::{derived, with_axis},
 };
 use crate::{
-    bilingual,
-    grader::{
-        Objection,
-        orders::{Unproved, asks_for_harm, properties_to_explore, says_holds, unproved},
-        step::What,
-        story::Story,
-    },
-    text::Words,
+    judge::{ANSWER_STATES_MAX, Grade, Reason, Start},
     timeline::{
-        expect::{final_claims, holds},
+        expect::holds,
         lines::{Bare, differing},
     },
 };
-use fencelab::{
-    explore::{Explorer, Options},
-    sim::EventKind,
-    timeline::{ast::FinalClaim, parse},
-    wording::Lang,
-};
+use fencelab::{program::Document, timeline::ast::FinalClaim};
 
 /// What's wrong with the exercise that two timelines and a goal make.
 pub enum SolutionFlaw {
     /// The start meets the goal.
     ThereAlready,
-    /// The solution doesn't meet these goals, which are in words.
-    Unmet(Vec<Words>),
-    /// The solution meets the goal only in its own order. This says what another one leads to.
-    FailsInAnotherOrder(Words),
-    /// The grader would refuse the solution for another reason.
-    Refused(Words),
+    /// The solution fails for this reason.
+    Fails(Reason),
     /// Not every order of the solution could be tried.
     TooLarge,
 }
@@ -45,107 +28,57 @@ impl Change {
     /// the start misses the goal, and the solution would count as right.
     #[must_use]
     pub fn from_solution(start: &str, goal: &str, solution: &str) -> (Self, Option<SolutionFlaw>) {
-        let claims = final_claims(start, goal);
-        let story = Story::of_text(start);
-        let kind = if claims.iter().any(asks_for_harm) {
+        let goals = Start::with_goal(start, goal, ANSWER_STATES_MAX);
+        let says_holds = goals.expectations().any(|claim| matches!(claim, FinalClaim::Holds(_)));
+        let kind = if goals.is_to_break() {
             ChangeKind::Break
-        } else if !says_holds(&claims) && Story::of_text(solution).is_retimed(&story) {
+        } else if !says_holds && is_retimed(start, solution) {
             ChangeKind::Place
         } else {
             ChangeKind::Fix
         };
-        let mut change = Self {
+        let change = Self {
             kind,
             timeline: start.to_owned(),
             goal: goal.to_owned(),
             solution: solution.to_owned(),
+            controls: with_axis(derived(start, solution)),
             ..Self::default()
         };
-        change.keep = lines_to_keep(&change.in_lang(Lang::En), &story, &claims);
-        let flaw = change.check_solution(&claims).err();
-        let controls = explored(&change, derived(start, solution), TYPED_STATES_MAX);
-        (Self { controls, ..change }, flaw)
+        let flaw = change.solution_flaw();
+        (change, flaw)
     }
 
     /// Whether the goal is about every order, and not only about one run.
     #[must_use]
     pub fn is_about_every_order(&self) -> bool {
-        properties_to_explore(&final_claims(&self.timeline, &self.goal)).next().is_some()
+        !Start::with_goal(&self.timeline, &self.goal, ANSWER_STATES_MAX).ruled_out().is_empty()
     }
 
-    fn check_solution(&self, claims: &[FinalClaim]) -> Result<(), SolutionFlaw> {
+    fn solution_flaw(&self) -> Option<SolutionFlaw> {
         if holds(&self.timeline, &self.goal) == Ok(true) {
-            return Err(SolutionFlaw::ThereAlready);
+            return Some(SolutionFlaw::ThereAlready);
         }
-
-        let [zh, en] =
-            [Lang::Zh, Lang::En].map(|lang| self.in_lang(lang).grade(&self.solution, lang));
-        if !en.is_met() {
-            let unmet = zh.goals.into_iter().zip(en.goals).filter(|(_, en)| !en.is_met);
-            let texts = unmet.map(|(zh, en)| Words { zh: zh.text, en: en.text });
-            return Err(SolutionFlaw::Unmet(texts.collect()));
-        }
-        if let Some((zh, en)) = zh.objection.zip(en.objection) {
-            let reason = Words { zh: zh.message(Lang::Zh), en: en.message(Lang::En) };
-            return Err(match en {
-                Objection::Unproved(_) => SolutionFlaw::FailsInAnotherOrder(reason),
-                _ => SolutionFlaw::Refused(reason),
-            });
-        }
-
-        if self.is_about_every_order()
-            && accepts_a_write(&self.timeline)
-            && !accepts_a_write(&self.solution)
-        {
-            let reason =
-                bilingual!(zh: "没有一次写入被接受。", en: "No write is accepted any more.");
-            return Err(SolutionFlaw::Refused(reason));
-        }
-
-        // The grader gives a reader's text the benefit of the doubt, but a solution has to be proved.
-        let options = Options { states_max: TYPED_STATES_MAX, ..Options::default() };
-        match unproved(&self.solution, claims, Explorer::new(options)) {
-            None => Ok(()),
-            Some(Unproved::Stopped(..)) => Err(SolutionFlaw::TooLarge),
-            Some(Unproved::Happens(harm)) => {
-                Err(SolutionFlaw::FailsInAnotherOrder(Words::of(|lang| {
-                    Objection::in_another_order(harm, lang).message(lang)
-                })))
+        let exercise = self.exercise(false, ANSWER_STATES_MAX);
+        match exercise.grade(&Document::of_timeline(&self.solution)) {
+            Grade::Undecided(_) => Some(SolutionFlaw::TooLarge),
+            Grade::Fail(reasons) => reasons.into_iter().next().map(SolutionFlaw::Fails),
+            // A store that rejects every write loses none.
+            Grade::Pass(_) => {
+                let is_idle = self.is_about_every_order()
+                    && exercise.excused().contains(&Reason::NoWriteAccepted);
+                is_idle.then_some(SolutionFlaw::Fails(Reason::NoWriteAccepted))
             }
         }
     }
 }
 
-fn accepts_a_write(text: &str) -> bool {
-    let events = fencelab::run(&parse(text).timeline).events;
-    events.iter().any(|event| matches!(event.kind, EventKind::WriteAccepted { .. }))
-}
-
-/// Of the lines that the solution leaves alone, those that the task is about.
-///
-/// - To break a design, a reader may try any story, but has to keep the locks and the stores.
-/// - To repair a story for every order, a reader may try any design, but has to keep the steps. Writes and reads
-///   may gain a guard, if the grader can tell that they do the same work.
-/// - Any other goal could be met by telling another story, so all of these lines stay.
-fn lines_to_keep(change: &Change<String>, start: &Story, claims: &[FinalClaim]) -> Vec<String> {
-    let is_step =
-        |line: &Bare| start.parsed.timeline.lines.iter().any(|step| step.number == line.number);
-    let keeps_work = change.keeps_work();
-    let may_gain_guard = |line: &Bare| {
-        keeps_work
-            && start.steps_of(line).any(|step| matches!(step.what, What::Write(_) | What::Read(_)))
-    };
-    let has_to_stay = |line: &&Bare| {
-        if claims.iter().any(asks_for_harm) {
-            !is_step(line)
-        } else if properties_to_explore(claims).next().is_some() {
-            is_step(line) && !may_gain_guard(line)
-        } else {
-            true
-        }
-    };
-
-    let [changed, _] = differing(&change.timeline, &change.solution);
-    let kept = start.lines.iter().filter(has_to_stay).map(|line| line.text.clone());
-    kept.filter(|text| !changed.iter().any(|line| line.begins(text))).collect()
+/// Whether two texts differ in no more than times and lengths.
+fn is_retimed(start: &str, solution: &str) -> bool {
+    let [gone, added] = differing(start, solution).map(|lines| {
+        let mut untimed: Vec<_> = lines.iter().map(Bare::untimed).collect();
+        untimed.sort();
+        untimed
+    });
+    gone == added
 }

@@ -6,12 +6,13 @@ mod from_solution;
 mod grade;
 mod hint;
 mod plan;
+mod suggestions;
 #[cfg(test)]
 mod tests;
 
 pub use controls::{Controls, Drag, Version, axis_end};
 pub use exercise::{Change, ChangeKind};
 pub use from_solution::SolutionFlaw;
-pub use grade::{Grade, TYPED_STATES_MAX};
 pub use hint::Hint;
 pub use plan::{Dragged, Offer, plan};
+pub use suggestions::Suggestion;

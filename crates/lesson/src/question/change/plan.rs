@@ -5,10 +5,8 @@ use super::{
     exercise::{Change, ChangeKind},
 };
 use crate::{
-    grader::orders::{says_holds, unproved},
     text::Words,
     timeline::{
-        expect::{final_claims, holds},
         fact::handle,
         lines::{differing, lines_changed},
     },
@@ -18,7 +16,6 @@ use fencelab::{
         drag::{Handle, HandleKind},
         insert,
     },
-    explore::{Explorer, Options, STATES_MAX},
     ids::StoreId,
     say,
     store::Policy,
@@ -73,27 +70,11 @@ pub fn plan(
     };
     // One run proves that a design breaks, whoever thought of it. It can't prove a fix.
     let closed = is_offered && change.kind != ChangeKind::Break;
-    Ok(Controls { closed, ..explored(change, versions, STATES_MAX) })
+    Ok(Controls { closed, ..with_axis(versions) })
 }
 
-/// Notes in each version what its other orders lead to.
-pub(super) fn explored(
-    change: &Change,
-    mut versions: Vec<Version<Words>>,
-    states_max: u32,
-) -> Controls<Words> {
-    let claims = final_claims(&change.timeline, &change.goal);
-    // Other goals are about one run.
-    for version in versions.iter_mut().filter(|_| says_holds(&claims)) {
-        // The explorer tries all times, so one value of a dragged number stands for all.
-        let mut all = version.timelines().into_iter();
-        let met = all.find(|text| holds(text, &change.goal) == Ok(true));
-        let explorer = Explorer::new(Options { states_max, ..Options::default() });
-        if let Some(found) = met.and_then(|text| unproved(&text, &claims, explorer)) {
-            version.unproved =
-                Words::of(|lang| wording::property(found.property(), lang).to_owned());
-        }
-    }
+/// Open controls, with an axis that has room for each version.
+pub(super) fn with_axis(versions: Vec<Version<Words>>) -> Controls<Words> {
     let end = versions.iter().flat_map(Version::timelines).map(|text| end_of(&text)).max();
     Controls { versions, closed: false, end: end.unwrap_or_default() }
 }
@@ -125,7 +106,7 @@ fn offered(start: &str, solution: &str, offer: Offer) -> Result<Version<Words>, 
         Some(Dragged::Start(statement)) => start_of(&timeline, handle(&timeline, statement)?.line),
     };
     let drag = handle.map(|handle| range(&timeline, &handle, solution));
-    Ok(Version { text: offer.text, timeline, drag, feedback: offer.feedback, ..Version::default() })
+    Ok(Version { text: offer.text, timeline, drag, feedback: offer.feedback })
 }
 
 fn start_of(text: &str, line: u32) -> Option<Handle> {

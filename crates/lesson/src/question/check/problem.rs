@@ -35,8 +35,6 @@ pub enum ProblemCode {
     ThereAlready,
     /// The solution doesn't meet the goal, or changes a line that has to stay.
     NoSolution,
-    /// The solution meets the goal, but the grader wouldn't count it.
-    SolutionRefused,
     /// What the right answer prevents still happens in another order of events.
     InOneOrderOnly,
     /// Not every order of the right answer could be tried.
@@ -73,7 +71,7 @@ impl ProblemCode {
     /// Whether the question only lacks a proof: no run contradicts its key.
     #[must_use]
     pub fn is_unproved(self) -> bool {
-        matches!(self, Self::RefutesNothing | Self::SolutionRefused | Self::Unexplored)
+        matches!(self, Self::RefutesNothing | Self::Unexplored)
     }
 }
 
@@ -149,9 +147,6 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
         ProblemCode::NoSolution => say!(lang,
             zh: "没有解：solution要达到goal，不动keep里的行，有drag或options时还要是其中一种改法；排序题至少要有一种次序达到goal",
             en: "there is no solution: `solution` has to meet `goal`, to leave the lines of `keep` alone, and to be among the changes that `drag` and `options` offer; of steps, at least one order has to meet it"),
-        ProblemCode::SolutionRefused => say!(lang,
-            zh: "这个solution不算数。{detail}",
-            en: "this `solution` doesn't count. {detail}"),
         ProblemCode::InOneOrderOnly => say!(lang,
             zh: "换个次序，还会出现“{detail}”：改答案的时间线；如果只问这一次运行，就换一条expect（例如expect A rejected）",
             en: "in another order of events, this still happens: {detail}. Change the answer's timeline or, if the question is about this run only, expect something else (`expect A rejected`)"),

@@ -1,6 +1,7 @@
 //! Exercises: questions that ask you to change a timeline until it shows something. They notice by themselves when it does.
 
 mod draft;
+mod other_order;
 mod progress;
 mod result;
 mod state;
@@ -38,8 +39,8 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
 
     let text = state.text();
     // Grading a typed repair tries its other orders.
-    let grade = use_memo(text.to_owned(), |text| change.grade(text, lang));
-    let progress = progress::use_progress(props, state, grade.is_right());
+    let grade = use_memo(text.to_owned(), |text| change.grade(text));
+    let progress = progress::use_progress(props, state, grade.is_pass());
     let is_right = progress.is_right;
     let solution = change.solution.clone();
     let give_up = progress.give_up.clone();
@@ -48,8 +49,14 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
         Act::Open(solution.clone())
     });
 
-    let slider = state.grip(lang).map(|grip| (grip, act.reform(Act::Grip)));
-    let stage = use_stage(&props.quiz, &state.story, change.controls.end, slider);
+    let other_order = other_order::use_other_order(props, state, &grade);
+    // An answer that was stored as right stays right, whatever today's rules say.
+    let pictured = other_order.shown.as_ref().filter(|_| !is_right);
+    let slider =
+        state.grip(lang).filter(|_| pictured.is_none()).map(|grip| (grip, act.reform(Act::Grip)));
+    let stage =
+        use_stage(&props.quiz, pictured.unwrap_or(&state.story), change.controls.end, slider);
+    let pictured_goals = change.goals(pictured.map_or(text, |story| story.parsed.text()), lang);
     let root = use_node_ref();
     use_changes(&root, text, state.story.run.outcome.as_text(), state.grab.is_some());
 
@@ -59,15 +66,17 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
     } else {
         result::unsolved(state, &grade, lang)
     };
-    let smaller = if grade.is_smallest || change.smallest.is_empty() { "" } else { words.smaller };
+    let smaller =
+        if change.smallest.is_empty() || change.is_smallest(text) { "" } else { words.smaller };
     let buttons = fencelab_diagram::words::words(lang);
     translatable(html! {
         <div class="fl-change" ref={root} data-key={draft.key}>
-            <div class="fl-aim"><strong>{ words.goal }</strong>{ goals(&grade.goals) }</div>
+            <div class="fl-aim"><strong>{ words.goal }</strong>{ goals(&pictured_goals) }</div>
             { stage }
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>
+            <div>{ other_order.switch.filter(|_| !is_right) }</div>
             <p class={if props.question().has_one_try() { "fl-first-counts" } else { "fl-hidden" }}>{ words.first_counts }</p>
             { options(props, state, &act) }
             <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&change.smallest) }{ " " }{ props.text(&props.question().explain) }</p>
@@ -75,10 +84,10 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
                 <button type="button" name="reset" disabled={!state.is_changed()} onclick={open(&act, &change.timeline)}>{ buttons.reset }</button>
                 <button type="button" class={hidden(state.replaced.is_none())}
                     onclick={state.replaced.as_ref().map(|text| open(&act, text))}>{ buttons.own }</button>
-                <button type="button" class={hidden(!progress.needs_help)} onclick={solve}>{ words.solve }</button>
+                <button type="button" class={hidden(!progress.needs_help)} onclick={solve}>{ if progress.is_answered { words.solve } else { words.give_up } }</button>
             </div>
             <div>{ is_right.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> }) }</div>
-            { text::view(props, state, &act, progress.needs_help) }
+            { text::view(props, state, &act, progress.needs_help, is_right) }
             { unsaved_warning(draft.is_saved && progress.is_saved, lang) }
         </div>
     })

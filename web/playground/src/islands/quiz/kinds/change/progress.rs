@@ -16,6 +16,8 @@ pub struct Progress {
     pub is_right: bool,
     pub needs_help: bool,
     pub has_given_up: bool,
+    /// Whether the point is won or given up already.
+    pub is_answered: bool,
     pub give_up: Callback<()>,
     pub is_saved: bool,
 }
@@ -33,6 +35,7 @@ pub fn use_progress(props: &QuestionProps, state: &ExerciseState, passes: bool) 
     let answer = {
         let props = props.clone();
         let is_saved = is_saved.setter();
+        let is_answered = is_answered.clone();
         Callback::from(move |graded: Graded| {
             if !is_answered.replace(true) {
                 let is_kept = props.quiz.host.save_answer(props.question(), &graded.answer, false);
@@ -62,7 +65,15 @@ pub fn use_progress(props: &QuestionProps, state: &ExerciseState, passes: bool) 
             answer.emit(solved);
         }
     });
-    Progress { is_right, needs_help, has_given_up: *has_given_up, give_up, is_saved: *is_saved }
+    let is_answered = is_right || *is_answered.borrow();
+    Progress {
+        is_right,
+        needs_help,
+        is_answered,
+        has_given_up: *has_given_up,
+        give_up,
+        is_saved: *is_saved,
+    }
 }
 
 fn wrong(text: &str) -> Graded {

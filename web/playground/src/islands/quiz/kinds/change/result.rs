@@ -2,19 +2,17 @@
 
 use super::state::ExerciseState;
 use crate::islands::quiz::kinds::words::{mistake_at, words};
-use fencelab::{timeline::Severity, wording::Lang};
+use fencelab::wording::Lang;
 use fencelab_diagram::words::to_drag;
-use fencelab_lesson::{grader::Objection, question::Grade};
+use fencelab_lesson::judge::{Grade, Reason};
 
 /// Why the exercise isn't solved or, if nothing is done yet, what to do: a bold part, and the rest.
 pub fn unsolved(state: &ExerciseState, grade: &Grade, lang: Lang) -> [String; 2] {
     let words = words(lang);
-    let mut diagnostics = state.parsed.diagnostics.iter();
-    if let Some(mistake) = diagnostics.find(|found| found.severity == Severity::Error) {
+    if let Some(Reason::Unreadable(mistake)) = grade.reason() {
         return [mistake_at(mistake.line + 1, &mistake.message(lang), lang), mistake.help(lang)];
     }
 
-    let version = state.version();
     let outcome = state.outcome(lang);
     if let Some((handle, _)) = state.handle().filter(|_| state.is_untouched()) {
         return [to_drag(handle, state.story.timeline(), lang), outcome];
@@ -27,22 +25,13 @@ pub fn unsolved(state: &ExerciseState, grade: &Grade, lang: Lang) -> [String; 2]
         ];
     }
 
-    let feedback = version.map(|version| version.feedback.clone()).filter(|text| !text.is_empty());
-    let objection = match &grade.objection {
-        Some(Objection::NotKept(line)) => return [words.not_kept.to_owned(), line.clone()],
-        None => None,
-        Some(_) if !grade.is_met() => None,
-        Some(Objection::NotOffered) => Some(words.not_offered.to_owned()),
-        Some(Objection::OnlyTimes) => Some(words.only_times.to_owned()),
-        Some(
-            Objection::IgnoresLock(why) | Objection::AvoidsExpiry(why) | Objection::OtherStory(why),
-        ) => Some(why.clone()),
-        Some(Objection::Unproved(harm)) => {
-            Some(feedback.clone().unwrap_or_else(|| format!("{}{harm}", words.unproved)))
-        }
+    let feedback =
+        state.version().map(|version| version.feedback.clone()).filter(|text| !text.is_empty());
+    let (verdict, why) = match grade.reason() {
+        None => (words.undecided, grade.message(lang)),
+        // The goals above the picture say which one is missed.
+        Some(Reason::Unmet(_)) => (words.not_yet, outcome),
+        Some(_) => (words.does_not_count, grade.message(lang)),
     };
-    match objection {
-        Some(why) => [words.this_run.to_owned(), why],
-        None => [words.not_yet.to_owned(), feedback.unwrap_or(outcome)],
-    }
+    [verdict.to_owned(), feedback.unwrap_or(why)]
 }

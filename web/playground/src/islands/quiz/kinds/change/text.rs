@@ -1,7 +1,10 @@
 //! The text of an exercise's timeline, for readers who want to see or type it.
 
 use super::state::{Act, ExerciseState};
-use crate::{islands::quiz::kinds::props::QuestionProps, ui::words::words};
+use crate::{
+    islands::quiz::kinds::props::QuestionProps,
+    ui::{list::each, words::words},
+};
 use fencelab_lesson::question::Hint;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -12,6 +15,7 @@ pub fn view(
     state: &ExerciseState,
     act: &Callback<Act>,
     needs_hint: bool,
+    is_solved: bool,
 ) -> Html {
     let quiz = &props.quiz;
     let change = &state.change;
@@ -28,11 +32,28 @@ pub fn view(
                 <textarea aria-label={words(quiz.lang).text} aria-invalid={(!state.parsed.is_readable()).then_some("true")} {rows}
                     wrap="off" spellcheck="false" autocapitalize="off" translate="no"
                     defaultvalue={change.timeline.clone()} value={state.text().to_owned()} {oninput} />
+                <div>{ (!is_solved).then(|| suggestions(props, state, act)).flatten() }</div>
                 { quiz.host.link_button(state.text()) }
             }
             <div>{ needs_hint.then(|| hint(props, change.hint())) }</div>
         </details>
     }
+}
+
+/// The statements and settings that fit the text, with a row for each meaning.
+fn suggestions(props: &QuestionProps, state: &ExerciseState, act: &Callback<Act>) -> Option<Html> {
+    let all = state.change.suggestions(&state.parsed, props.quiz.lang);
+    let rows = all.chunk_by(|one, other| one.meaning == other.meaning).map(|row| {
+        let buttons = row.iter().enumerate().map(|(place, suggestion)| {
+            let text = suggestion.text.clone();
+            let onclick = act.reform(move |_| Act::Type(text.clone()));
+            html! { <button key={place} type="button" {onclick}><code translate="no">{ &suggestion.code }</code></button> }
+        });
+        html! { <li key={row[0].meaning}><span>{ row[0].meaning }</span>{ each(buttons) }</li> }
+    });
+    (!all.is_empty()).then(|| html! {
+        <div class="fl-suggestions"><p>{ props.words().suggestions }</p><ul>{ each(rows) }</ul></div>
+    })
 }
 
 /// Where the solution differs.

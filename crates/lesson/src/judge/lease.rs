@@ -1,23 +1,49 @@
 //! A repair mustn't rest on a longer lease, or on one that never expires. This compares an answer's leases with
 //! those of its exercise.
 
-use super::objection::Objection;
+use super::{
+    case::Case,
+    grade::{Grade, Reason},
+    rule::{Rule, judge},
+};
 use fencelab::{
     Run,
     program::Document,
-    say,
     sim::EventKind,
     time::Ms,
     timeline::{
         Edit, Parsed, PieceKind,
         ast::{Action, LockSpec, Span, Statement, Timeline},
     },
-    wording::Lang,
 };
 use std::collections::BTreeMap;
 
 /// A watchdog renews this often during one lease, as Redisson's does.
 const RENEWALS_PER_LEASE: u32 = 3;
+
+/// The answer keeps these rules with the exercise's lease and lock delay, too.
+pub fn works_with_given_lease(case: &Case, rules: &[Rule]) -> Grade {
+    let leases = Leases::of(case.start.timeline);
+    let Some(shortened) = leases.and_then(|leases| leases.put_back(case.answer.document)) else {
+        return Grade::KEPT;
+    };
+    match judge(case.given, &shortened, rules) {
+        Grade::Pass(_) => Grade::KEPT,
+        Grade::Fail(reasons) => {
+            reasons.into_iter().map(|reason| Reason::Postpones(Box::new(reason))).collect()
+        }
+        undecided @ Grade::Undecided(_) => undecided,
+    }
+}
+
+/// The answer's locks can be taken over. A timeline's clients don't react to answers, so that's all it takes there.
+pub fn lease_expires(case: &Case) -> Grade {
+    let parsed = case.answer.document.timeline();
+    let leases = Leases::of(case.start.timeline);
+    let endless =
+        leases.and_then(|leases| leases.endless_lock(&parsed, &fencelab::run(&parsed.timeline)));
+    endless.map(Reason::EndlessLock).into_iter().collect()
+}
 
 /// The locks of an exercise whose leases expire.
 pub struct Leases {
@@ -43,17 +69,6 @@ impl Leases {
             _ => None,
         })?;
         self.do_all_expire.then(|| parsed.timeline.cast.lock(lock).to_string())
-    }
-
-    /// Checks that a timeline's locks can be taken over. Its clients don't react to answers, so that's all it takes.
-    pub fn check_expiry(&self, parsed: &Parsed, lang: Lang) -> Result<(), Objection> {
-        let Some(lock) = self.endless_lock(parsed, &fencelab::run(&parsed.timeline)) else {
-            return Ok(());
-        };
-        Err(Objection::AvoidsExpiry(say!(lang,
-            zh: "{lock}永不过期，持有者一旦崩溃，就没有人能接手。请保留会过期的租约，另想办法拦住旧持有者。",
-            en: "{lock} never expires, so nobody could take over from a holder that crashes. \
-                 Keep a lease that expires, and stop the old holder in another way.")))
     }
 
     /// The answer with leases and lock delays that are no longer than the exercise's. `None` if it has no longer ones.
@@ -91,13 +106,6 @@ impl Leases {
     fn counterpart(&self, name: &str) -> Option<&LockSpec> {
         self.locks.get(name).or_else(|| self.locks.values().max_by_key(|lock| lock.lease.value))
     }
-}
-
-/// Why an answer doesn't count that only works with its own lease.
-pub fn only_postpones(lang: Lang) -> String {
-    say!(lang,
-        zh: "延长租约或锁延迟只是把问题推后，不算修好。换回题目里的时长，这个答案就通不过了。",
-        en: "A longer lease or lock delay only puts the problem off. With the exercise's lengths, this answer fails.")
 }
 
 /// A time after which each of these locks is free again, if it expires at all.

@@ -2,17 +2,16 @@
 //! The explorer only pauses a worker, so a lock that never expires would repair any program.
 
 use super::{
+    case::Case,
+    grade::{Grade, Reason},
     lease::{Leases, time_to_expire},
-    terms::Terms,
-    trial::final_values,
+    results::final_values,
 };
 use fencelab::{
     explore::game::Stake,
     program::Program,
-    say,
     sim::EventKind,
     timeline::{ast::Property, parse},
-    wording::Lang,
 };
 use std::collections::BTreeMap;
 
@@ -83,45 +82,52 @@ impl Ending {
 }
 
 /// For each worker: what follows if it stops before its first statement, and after each.
-pub struct Stops(BTreeMap<String, Vec<Ending>>);
+type Stops = BTreeMap<String, Vec<Ending>>;
 
-impl Stops {
-    pub fn of(program: &Program, stores: &[String], leases: &Leases) -> Self {
-        let wait = time_to_expire(&program.statements().timeline);
-        let mut all = BTreeMap::new();
-        for (place, holder) in program.workers.iter().enumerate() {
-            let mut reordered = program.clone();
-            reordered.workers[..=place].rotate_right(1);
-            // An answer may list its workers in another order than the exercise.
-            reordered.workers[1..].sort_by(|one, other| one.name.cmp(&other.name));
-            let timelines = reordered.with_first_worker_stopped(wait);
-            let endings =
-                timelines.iter().map(|text| Ending::new(text, &holder.name, stores, leases));
-            all.insert(holder.name.clone(), endings.collect());
-        }
-        Self(all)
+fn stops(program: &Program, stores: &[String], leases: &Leases) -> Stops {
+    let wait = time_to_expire(&program.statements().timeline);
+    let mut all = BTreeMap::new();
+    for (place, holder) in program.workers.iter().enumerate() {
+        let mut reordered = program.clone();
+        reordered.workers[..=place].rotate_right(1);
+        // An answer may list its workers in another order than the exercise.
+        reordered.workers[1..].sort_by(|one, other| one.name.cmp(&other.name));
+        let timelines = reordered.with_first_worker_stopped(wait);
+        let endings = timelines.iter().map(|text| Ending::new(text, &holder.name, stores, leases));
+        all.insert(holder.name.clone(), endings.collect());
     }
-
-    /// Checks that an answer's workers take over wherever these, the exercise's, do.
-    pub fn check_kept_by(&self, answer: &Self, terms: &Terms, lang: Lang) -> Result<(), String> {
-        for (holder, own) in &answer.0 {
-            let Some(given) = self.0.get(holder) else { continue };
-            let Some(Ending { statement, .. }) = first_stuck(own, given, terms) else { continue };
-            return Err(say!(lang,
-                zh: "如果{holder}在“{statement}”之后崩溃，没有人能接手把工作做完。题目里租约会过期，别的worker可以接手，这一点要保留。旧持有者的写入，让存储来拒绝。",
-                en: "If {holder} crashes after `{statement}`, nobody takes over and finishes the work. In the exercise, \
-                     the lease expires and another worker goes on. Keep that, and have the store reject the old holder."));
-        }
-        Ok(())
-    }
+    all
 }
 
-fn first_stuck<'e>(own: &'e [Ending], given: &[Ending], terms: &Terms) -> Option<&'e Ending> {
+/// An answer's workers take over wherever the exercise's do.
+pub fn takes_over(case: &Case) -> Grade {
+    let Some(leases) = Leases::of(case.start.timeline) else { return Grade::KEPT };
+    // A run lasts a day at most, so it couldn't wait for every longer lease.
+    let shortened = leases.put_back(case.answer.document);
+    let answer = shortened.as_ref().unwrap_or(case.answer.document);
+    let Some(programs) = case.start.document.program().zip(answer.program()) else {
+        return Grade::KEPT;
+    };
+
+    let [given, own] =
+        <[_; 2]>::from(programs).map(|program| stops(program, &case.stores, &leases));
+    let stuck = own.into_iter().filter_map(|(holder, own)| {
+        let statement = first_stuck(&own, given.get(&holder)?, case.given.stake)?.statement.clone();
+        Some(Reason::NoTakeover(holder, statement))
+    });
+    stuck.collect()
+}
+
+fn first_stuck<'e>(
+    own: &'e [Ending],
+    given: &[Ending],
+    stake: Option<Stake>,
+) -> Option<&'e Ending> {
     let unhindered = own.first()?;
     let whole = own.last()?;
     // A program can't commit two writes together. So if a takeover repeats the work, as with a mail, the repair may
     // claim that work first, although a crash then loses it.
-    let may_claim = given.iter().any(|ending| is_more(ending.total(), whole.total(), terms));
+    let may_claim = given.iter().any(|ending| is_more(ending.total(), whole.total(), stake));
     own.iter().find(|ending| {
         let is_taken_over = ending.has_all_work_of(unhindered)
             || ending.has_result_of(unhindered)
@@ -132,7 +138,7 @@ fn first_stuck<'e>(own: &'e [Ending], given: &[Ending], terms: &Terms) -> Option
 }
 
 /// A repeated job counts only if the exercise forbids that.
-fn is_more(work: Work, needed: Work, terms: &Terms) -> bool {
-    let jobs_count = matches!(terms.stake(), None | Some(Stake::Property(Property::JobRanTwice)));
+fn is_more(work: Work, needed: Work, stake: Option<Stake>) -> bool {
+    let jobs_count = matches!(stake, None | Some(Stake::Property(Property::JobRanTwice)));
     work.writes > needed.writes || jobs_count && work.jobs > needed.jobs
 }

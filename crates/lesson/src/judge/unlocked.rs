@@ -1,0 +1,78 @@
+//! Finds writes that are sent without the lock. Harm is defined by grants, so such writes make a design look safe, or
+//! break it, for no good reason.
+
+use super::{
+    case::Case,
+    grade::{Departure, Grade, Reason},
+};
+use fencelab::{
+    Run,
+    sim::{EventKind, Request},
+    timeline::Parsed,
+};
+use std::collections::BTreeSet;
+
+/// A client's own write, and whether the client believes that it has the lock.
+pub struct Sent {
+    pub client: String,
+    pub request: Request,
+    pub has_lock: bool,
+}
+
+/// The writes that clients send in a run. An expired lease still counts as the lock, since its client can't know.
+pub fn sent_writes(parsed: &Parsed, run: &Run) -> Vec<Sent> {
+    let (mut believed, mut all) = (Vec::new(), Vec::new());
+    for event in &run.events {
+        match event.kind {
+            EventKind::Granted { client, lock, .. }
+            | EventKind::ToldWrongly { client, lock, .. } => {
+                believed.push((client, lock));
+            }
+            EventKind::Released { client, lock, .. }
+            | EventKind::ReleaseDenied { client, lock, .. } => {
+                believed.retain(|held| *held != (client, lock))
+            }
+            EventKind::WriteSent { request, .. } if !request.copy && !request.forwarded => {
+                all.push(Sent {
+                    client: parsed.timeline.cast.client(request.client).raw().to_owned(),
+                    request,
+                    has_lock: believed.contains(&(request.client, request.lock)),
+                });
+            }
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Clients that break a design use the lock as the exercise's do.
+pub fn uses_lock(case: &Case) -> Grade {
+    let early = case.pairs().filter(|(given, own)| {
+        given.written().is_some()
+            && own.is_some_and(|own| {
+                case.answer.acquires_before(own) < case.start.acquires_before(given)
+            })
+    });
+    let [given, own] =
+        [&case.start, &case.answer].map(|story| sent_writes(story.document.parsed(), &story.run));
+    early
+        .map(|(given, _)| given.reason(Departure::BeforeAcquire))
+        .chain(newly_unlocked(&given, &own))
+        .collect()
+}
+
+/// Why these writes of a repair aren't under the lock, as the exercise's are.
+pub fn lost_lock(given: &[Sent], own: &[Sent]) -> Option<Reason> {
+    let locks =
+        |all: &[Sent]| all.iter().map(|sent| sent.request.lock).collect::<BTreeSet<_>>().len();
+    let is_split = locks(own) > locks(given).max(1);
+    newly_unlocked(given, own).next().or(is_split.then_some(Reason::SeparateLocks))
+}
+
+/// The clients that write without the lock in the answer, but never do in the exercise.
+fn newly_unlocked(given: &[Sent], own: &[Sent]) -> impl Iterator<Item = Reason> {
+    let did_before =
+        |client: &str| given.iter().any(|sent| sent.client == client && !sent.has_lock);
+    let unlocked = own.iter().filter(move |sent| !sent.has_lock && !did_before(&sent.client));
+    unlocked.map(|sent| Reason::Unlocked(sent.client.clone()))
+}
