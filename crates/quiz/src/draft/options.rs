@@ -147,8 +147,8 @@ impl DraftOption {
             Mistake::new(
                 self.line,
                 bilingual!(
-                    zh: "这个选项认为同事说得对吗？请用“对。”或“不对。”开头（Yes、No也可以）",
-                    en: "does this option agree with the colleague? Its very first word has to be “Yes.” or “No.” (对 or 不对)",
+                    zh: "这个选项认为同事说得对吗？请用“对。”或“不对。”开头（正确、错误、Yes、No、True、False也可以）",
+                    en: "does this option agree with the colleague? Its very first word has to be “Yes.” or “No.” (or True, False, 对, 不对, 正确 or 错误)",
                 ),
             )
         })

@@ -7,7 +7,18 @@ use crate::markdown::{
 use fencelab_lesson::Span;
 
 /// Each word, and whether it agrees with the colleague.
-const VERDICTS: [(&str, bool); 4] = [("yes", true), ("no", false), ("对", true), ("不对", false)];
+const VERDICTS: [(&str, bool); 10] = [
+    ("yes", true),
+    ("no", false),
+    ("true", true),
+    ("false", false),
+    ("对", true),
+    ("不对", false),
+    ("错", false),
+    ("正确", true),
+    ("不正确", false),
+    ("错误", false),
+];
 
 /// Whether these words agree, and where their reason begins.
 fn find(text: &str) -> Option<(bool, usize)> {
