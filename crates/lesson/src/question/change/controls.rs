@@ -1,9 +1,9 @@
 //! What an exercise lets its reader change: a few versions of its timeline, each with at most one number to drag.
 
-use crate::timeline::lines::{Bare, lines};
+use crate::timeline::lines::{Bare, differing, lines};
 use fencelab::{
     Run,
-    edit::drag::{Handle, HandleKind, handles},
+    edit::drag::{Followers, Handle, HandleKind, handles},
     sim::EventKind,
     time::Ms,
     timeline::parse,
@@ -45,6 +45,8 @@ pub struct Drag {
     pub most: Ms,
     /// The distance between two values.
     pub step: Ms,
+    /// Whether what a client does at the end of its pause moves with that end, as it does in the solution.
+    pub has_followers: bool,
 }
 
 impl Drag {
@@ -78,9 +80,36 @@ impl<T> Version<T> {
             .filter(|handle| (handle.kind, handle.line) == (drag.kind, drag.line))
         {
             let values = (drag.least().0..=drag.most.0).step_by(drag.step.0 as usize);
-            all.extend(values.map(|value| handle.edit(text, Ms(value)).apply(text)));
+            all.extend(values.map(|value| self.dragged(text, handle, Ms(value))));
         }
         all
+    }
+
+    /// A text of this version, with another value for the handle that's dragged in it.
+    #[must_use]
+    pub fn dragged(&self, text: &str, handle: &Handle, value: Ms) -> String {
+        self.with_followers_at(value).unwrap_or_else(|| handle.edit(text, value).apply(text))
+    }
+
+    /// Starts from the version's own timeline each time, or the end of a pause would pick up each line that it passes.
+    fn with_followers_at(&self, value: Ms) -> Option<String> {
+        let drag = self.drag.filter(|drag| drag.has_followers)?;
+        let mut handles = handles_of(&self.timeline).into_iter();
+        let handle = handles.find(|handle| (handle.kind, handle.line) == (drag.kind, drag.line))?;
+        Some(moved_with_followers(&self.timeline, &handle, value))
+    }
+
+    /// The line in which a text has the dragged number, if the text differs only in that number and its followers.
+    fn line_with_followers(&self, text: &str, drag: Drag, from: &Bare) -> Option<u32> {
+        let own = lines(text);
+        let is_dragged = |handle: &Handle| {
+            handle.kind == drag.kind
+                && own.iter().any(|to| to.number == handle.line && drag.leads(from, to))
+                && self.with_followers_at(handle.value).is_some_and(|moved| {
+                    differing(&moved, text).iter().all(|side| without(side, None).next().is_none())
+                })
+        };
+        handles_of(text).into_iter().find(is_dragged).map(|handle| handle.line)
     }
 }
 
@@ -108,6 +137,10 @@ impl<T> Controls<T> {
             };
             // A line with another time may stand elsewhere.
             let from = theirs.iter().find(|line| line.number == drag.line)?;
+            if drag.has_followers {
+                let line = version.line_with_followers(text, drag, from)?;
+                return Some((place, Some(Drag { line, ..drag })));
+            }
             let to = own.iter().find(|to| {
                 drag.leads(from, to)
                     && without(&own, Some(to.number)).eq(without(&theirs, Some(from.number)))
@@ -122,6 +155,12 @@ fn without(lines: &[Bare], number: Option<u32>) -> impl Iterator<Item = &str> {
     let counts =
         move |line: &&Bare| Some(line.number) != number && !line.text.starts_with("expect ");
     lines.iter().filter(counts).map(|line| &*line.meaning)
+}
+
+pub(super) fn moved_with_followers(text: &str, handle: &Handle, value: Ms) -> String {
+    let parsed = parse(text);
+    let followers = Followers::of(&parsed.timeline, &fencelab::run(&parsed.timeline), handle);
+    followers.edit(&parsed, handle, value).apply(text)
 }
 
 pub(super) fn handles_of(text: &str) -> Vec<Handle> {

@@ -42,7 +42,7 @@ impl Change {
             timeline: start.to_owned(),
             goal: goal.to_owned(),
             solution: solution.to_owned(),
-            controls: with_axis(derived(start, solution)),
+            controls: with_axis(derived(start, goal, solution)),
             ..Self::default()
         };
         let flaw = change.solution_flaw();
@@ -74,7 +74,7 @@ impl Change {
 }
 
 /// Whether two texts differ in no more than times and lengths.
-fn is_retimed(start: &str, solution: &str) -> bool {
+pub(super) fn is_retimed(start: &str, solution: &str) -> bool {
     let [gone, added] = differing(start, solution).map(|lines| {
         let mut untimed: Vec<_> = lines.iter().map(Bare::untimed).collect();
         untimed.sort();

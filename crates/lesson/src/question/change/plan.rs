@@ -1,12 +1,14 @@
 //! Makes the controls of an exercise: from what its author offers, or else from its solution.
 
 use super::{
-    controls::{Controls, Drag, Version, axis_end, handles_of},
+    controls::{Controls, Drag, Version, axis_end, handles_of, moved_with_followers},
     exercise::{Change, ChangeKind},
+    from_solution::is_retimed,
 };
 use crate::{
     text::Words,
     timeline::{
+        expect::holds,
         fact::handle,
         lines::{differing, lines_changed},
     },
@@ -66,7 +68,7 @@ pub fn plan(
         let offers = std::iter::once(Offer { drag, ..Offer::default() }).chain(options);
         offers.map(|offer| offered(start, &change.solution, offer)).collect::<Result<_, _>>()?
     } else {
-        derived(start, &change.solution)
+        derived(start, &change.goal, &change.solution)
     };
     // One run proves that a design breaks, whoever thought of it. It can't prove a fix.
     let closed = is_offered && change.kind != ChangeKind::Break;
@@ -123,15 +125,28 @@ fn added(text: &str, line: &str) -> Option<String> {
 }
 
 /// The number or the store's check that the solution changes. Any other change has to be typed.
-pub(super) fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
+pub(super) fn derived(start: &str, goal: &str, solution: &str) -> Vec<Version<Words>> {
     let [gone, _] = differing(start, solution);
-    let is_changed = |handle: &Handle| matches!(&*gone, [line] if line.number == handle.line);
+    let is_changed = |handle: &Handle| gone.first().is_some_and(|line| line.number == handle.line);
+    let with_slider = |handle: Option<&Handle>| Version {
+        timeline: start.to_owned(),
+        drag: handle.map(|handle| range(start, handle, solution)),
+        ..Version::default()
+    };
+    // A paused client's lines wait for it, so a solution may move them although the longer pause is enough.
+    let is_pause_enough = |handle: &Handle| {
+        handle.kind == HandleKind::PauseEnd
+            && is_retimed(start, solution)
+            && with_slider(Some(handle))
+                .timelines()
+                .iter()
+                .any(|text| holds(text, goal) == Ok(true))
+    };
     let handle = handles_of(start)
         .into_iter()
         .filter(is_changed)
-        .find(|handle| solved_at(start, handle, solution).is_some());
-    let drag = handle.map(|handle| range(start, &handle, solution));
-    let mut versions = vec![Version { timeline: start.to_owned(), drag, ..Version::default() }];
+        .find(|handle| solved_at(start, handle, solution).is_some() || is_pause_enough(handle));
+    let mut versions = vec![with_slider(handle.as_ref())];
     let parsed = parse(start);
     for (store, spec) in (0..).map(StoreId).zip(&parsed.timeline.stores) {
         let with = |policy| set_policy(&parsed, store, policy).map(|edit| edit.apply(start));
@@ -152,16 +167,22 @@ pub(super) fn derived(start: &str, solution: &str) -> Vec<Version<Words>> {
     versions
 }
 
-/// The value of a handle that turns a text into the solution.
+/// The value of a handle that turns a text into the solution, alone or with the lines that follow it.
 fn solved_at(text: &str, handle: &Handle, solution: &str) -> Option<Ms> {
-    let [_, added] = differing(text, solution);
-    let place = (handle.kind, added.first()?.number);
-    let value =
-        handles_of(solution).into_iter().find(|handle| (handle.kind, handle.line) == place)?.value;
     // A dragged length has to be written, or `Controls::find` wouldn't know its line again.
-    let is_known = handle.is_written() || handle.kind == HandleKind::Start;
-    (is_known && lines_changed(&handle.edit(text, value).apply(text), solution) == 0)
-        .then_some(value)
+    if !handle.is_written() && handle.kind != HandleKind::Start {
+        return None;
+    }
+    let [_, added] = differing(text, solution);
+    let is_changed = |other: &Handle| {
+        other.kind == handle.kind && added.iter().any(|line| line.number == other.line)
+    };
+    let mut values = handles_of(solution).into_iter().filter(is_changed).map(|other| other.value);
+    values.find(|value| {
+        let alone = handle.edit(text, *value).apply(text);
+        let with_followers = moved_with_followers(text, handle, *value);
+        lines_changed(&alone, solution) == 0 || lines_changed(&with_followers, solution) == 0
+    })
 }
 
 /// A finger can tell this many positions apart on a phone.
@@ -171,7 +192,9 @@ const POSITIONS: u32 = 60;
 fn range(text: &str, handle: &Handle, solution: &str) -> Drag {
     const STEPS: [u32; 9] = [10, 100, 500, 1_000, 2_000, 10_000, 60_000, 600_000, 3_600_000];
     let end = end_of(text).max(end_of(solution));
-    let solved = solved_at(text, handle, solution).unwrap_or(handle.value);
+    let solved = solved_at(text, handle, solution);
+    let has_followers = solved.is_some() && lines_changed(text, solution) > 1;
+    let solved = solved.unwrap_or(handle.value);
     let step = STEPS.into_iter().find(|step| end.0 / step <= POSITIONS).unwrap_or(end.0);
     // Finer steps, within reason: each is run when the site is built.
     let mut candidates = STEPS.into_iter().filter(|finer| (step / 100..=step).contains(finer));
@@ -184,7 +207,7 @@ fn range(text: &str, handle: &Handle, solution: &str) -> Drag {
     let bar = handles_of(text).into_iter().find(is_bar).map_or(Ms::ZERO, |pause| pause.value);
     let most = end.minus(handle.anchor).minus(bar).max(handle.value).max(solved);
     let most = Ms(most.0.max(1).next_multiple_of(step));
-    Drag { kind: handle.kind, line: handle.line, most, step: Ms(step) }
+    Drag { kind: handle.kind, line: handle.line, most, step: Ms(step), has_followers }
 }
 
 fn end_of(text: &str) -> Ms {

@@ -125,8 +125,8 @@ impl ExerciseState {
         let Some((&handle, drag)) = self.handle() else { return };
         let Some(value) = gesture.value(&mut self.grab, &handle, drag.step.0) else { return };
         let value = value.min(drag.most).max(drag.least());
-        if value != handle.value {
-            self.show(&handle.edit(self.text(), value).apply(self.text()));
+        if let Some(version) = self.version().filter(|_| value != handle.value) {
+            self.show(&version.dragged(self.text(), &handle, value));
         }
     }
 }
