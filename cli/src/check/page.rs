@@ -17,7 +17,7 @@ use fencelab::{
 };
 use fencelab_diagram::controls::element_setup;
 use fencelab_quiz::{
-    Mistake, MistakeKind, QuizBlock,
+    Mistake, MistakeKind,
     page::{
         Block, BlockKind, CodeBlock, QUIZ, TIMELINE, code_blocks, stray_fences, too_many_blocks,
     },
@@ -125,7 +125,13 @@ impl Page<'_> {
             Ok(quiz) if !quiz.unproved().is_empty() => self.refuse(code.line, &quiz.unproved()),
             Ok(quiz) => {
                 self.warn(code.line, &quiz.warnings);
-                self.say(code.line, 0, &summary(&quiz, self.lang));
+                let plain = quiz.questions.iter().filter(|placed| placed.proved.is_empty()).count();
+                if plain > 0 {
+                    let says = say!(self.lang,
+                        zh: "没有证明的题：{plain}",
+                        en: "questions without a proof: {plain}");
+                    self.say(code.line, 0, &says);
+                }
                 for (line, sentence) in quiz.questions.iter().flat_map(|placed| &placed.proved) {
                     self.say(code.line + line, 0, sentence.in_lang(self.lang));
                 }
@@ -153,14 +159,4 @@ fn status(kind: MistakeKind) -> u8 {
         MistakeKind::Unreadable | MistakeKind::Untried => UNREADABLE,
         MistakeKind::Refuted | MistakeKind::Unproved => UNMET,
     }
-}
-
-/// Says what was proved, and what wasn't.
-fn summary(quiz: &QuizBlock, lang: Lang) -> String {
-    let keys = quiz.questions.iter().filter(|placed| !placed.proved.is_empty()).count();
-    let fixes = quiz.questions.iter().filter(|placed| placed.proved.len() > 1).count();
-    let unchecked = quiz.questions.len() - keys;
-    say!(lang,
-        zh: "测验没有错误。已证明的答案：{keys}，已证明的改法：{fixes}，没有证明的题：{unchecked}",
-        en: "no mistakes in this quiz. Keys proved: {keys}, fixes proved: {fixes}, questions without a proof: {unchecked}")
 }

@@ -184,7 +184,7 @@ fn a_rule_of_style_is_only_a_warning() {
 fn assert_passes_without_a_warning(folder: &Path) {
     let (code, out, _) = fencelab(&["check", path(folder), "--lang", "en"], "");
     let (proved, others): (Vec<_>, Vec<_>) =
-        out.lines().partition(|line| line.contains("): proof of the "));
+        out.lines().partition(|line| line.contains("): proof of the ") || line.starts_with("    "));
     assert!(code == Some(0) && !proved.is_empty() && others.len() == 1, "{out}");
 }
 

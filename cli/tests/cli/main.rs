@@ -21,6 +21,7 @@ mod leases;
 mod lessons;
 mod manual;
 mod pages;
+mod proved;
 mod roster;
 mod scores;
 mod sql;

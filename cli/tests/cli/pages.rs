@@ -25,7 +25,6 @@ fn check(name: &str, pages: &[&str]) -> (Option<i32>, String) {
 #[test]
 fn a_right_key_passes_and_a_wrong_one_is_named_with_its_line() {
     for (name, lang, status, said) in [
-        ("renewed.right.md", "en", 0, ":5: no mistakes in this quiz. Keys proved: 1,"),
         ("two-questions.right.md", "en", 0, "questions without a proof: 1"),
         (
             "renewed.right.md",

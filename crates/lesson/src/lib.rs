@@ -16,7 +16,7 @@ pub use text::{
 pub use timeline::{
     case::{WrongStep, step_events},
     denied::denied_writes,
-    expect::{ClaimError, goes_wrong, holds},
+    expect::{ClaimError, advice_on_moment, goes_wrong, holds},
     fact::{fact, handle},
     lines::{has_line, lines_changed, meanings},
     names::{has_name, rename},

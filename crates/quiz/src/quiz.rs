@@ -5,12 +5,12 @@ use crate::{
     draft::{Draft, sections},
     limits::{BYTES_MAX, QUESTIONS_MAX},
     markdown::{self, Node, typed::cleaned},
-    mistake::Mistake,
+    mistake::{Mistake, MistakeKind},
     proof::Prover,
     question::{PlacedQuestion, question},
 };
 use fencelab::wording::Lang;
-use fencelab_lesson::bilingual;
+use fencelab_lesson::{bilingual, question::all_right};
 
 /// A block that readers can be shown.
 #[derive(Clone, Debug)]
@@ -35,12 +35,19 @@ impl QuizBlock {
 /// # Errors
 /// The first mistake of each question, unless they're all [unproved](QuizBlock::unproved) ones.
 pub fn read(text: &str, lang: Lang) -> Result<QuizBlock, Vec<Mistake>> {
-    let block = read_for_lesson(text, lang)?;
+    let mut block = read_for_lesson(text, lang)?;
+    for placed in &mut block.questions {
+        let line = placed.option_lines.first().copied().unwrap_or(placed.line);
+        let unproved = |message| Mistake { line, message, kind: MistakeKind::Unproved };
+        placed.unproved.extend(all_right(&placed.question).map(unproved));
+    }
+
     let mistakes: Vec<_> = block.questions.iter().filter_map(misspelt_belief).collect();
     if mistakes.is_empty() { Ok(block) } else { Err(mistakes) }
 }
 
-/// [`read`] without a look at the beliefs' ids, since a lesson has its own list.
+/// [`read`] without a look at the beliefs' ids, or at whether every option is right. A lesson checks both for all its
+/// questions.
 ///
 /// # Errors
 /// As [`read`]. A proof that can't be parsed gives all its errors.

@@ -17,7 +17,10 @@ use super::{
 use crate::{
     judge::{Grade, Reason, Start, judge, rules},
     text::Words,
-    timeline::{expect::holds, lines::has_line},
+    timeline::{
+        expect::{advice_on_moment, holds},
+        lines::has_line,
+    },
 };
 use fencelab::{
     explore::STATES_MAX,
@@ -51,8 +54,22 @@ pub fn check(quiz: &Quiz, langs: &[Lang]) -> Vec<Problem> {
         }
         let has_no_choice = question.has_options() && question.choices().len() < 2;
         problems.add_if(has_no_choice, ProblemCode::OneAnswer, &path);
+        problems.found.extend(all_right(question).map(|message| Problem {
+            code: ProblemCode::AllRight,
+            path,
+            message,
+        }));
     }
     problems.found
+}
+
+/// Says that a question asks nothing, if readers have to tick every option.
+#[must_use]
+pub fn all_right<Text>(question: &Question<Text>) -> Option<Words> {
+    let Kind::Choose(choose) = &question.kind else { return None };
+    let is_all_right = choose.has_several_answers()
+        && choose.options.iter().all(|option| option.key.mark() == Some(true));
+    is_all_right.then(|| Words::of(|lang| message(ProblemCode::AllRight, "", lang)))
 }
 
 struct Problems<'a> {
@@ -125,7 +142,8 @@ impl Problems<'_> {
             match holds(timeline, option.key.expects()) {
                 Err(error) => self.add(ProblemCode::Unreadable, &path, &error.message),
                 Ok(is_met) if option.key.mark() == Some(!is_met) => {
-                    self.add(ProblemCode::WrongMark, &path, &Words::default());
+                    let advice = advice_on_moment(timeline, option.key.expects());
+                    self.add(ProblemCode::WrongMark, &path, &advice);
                 }
                 Ok(true) => {
                     right += 1;

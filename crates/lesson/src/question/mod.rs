@@ -19,7 +19,7 @@ pub use change::{
     Change, ChangeKind, Controls, Drag, Dragged, Hint, Offer, SolutionFlaw, Suggestion, Version,
     axis_end, plan,
 };
-pub use check::{Problem, ProblemCode, check};
+pub use check::{Problem, ProblemCode, all_right, check};
 pub use choice::Choice;
 pub use choose::{Choose, ChooseKind, ChooseOption, Key};
 pub use claim::{Claim, ClaimOption};

@@ -3,7 +3,7 @@
 use crate::{bilingual, text::Words};
 use fencelab::{
     Headline, say,
-    timeline::{Parsed, parse},
+    timeline::{Parsed, ast::FinalClaim, parse},
     verdict::{Checked, Impact},
     wording::Lang,
 };
@@ -30,6 +30,31 @@ impl Error for ClaimError {}
 /// When timeline and claim together can't be parsed, or the claim has no `expect` line.
 pub fn holds(timeline: &str, claim: &str) -> Result<bool, ClaimError> {
     Ok(checked(timeline, claim)?.1.iter().all(|claim| claim.passed))
+}
+
+/// A sentence to add to a refusal, if a claim about a lock has another result right after the last line than at the
+/// end of the run, where every lease has run out. Otherwise empty.
+#[must_use]
+pub fn advice_on_moment(timeline: &str, claim: &str) -> Words {
+    let text = format!("{timeline}\n{claim}");
+    let mut timeline = parse(&text).timeline;
+    let at_end = fencelab::run(&timeline);
+    let Some(last) = at_end.starts.iter().copied().max() else { return Words::default() };
+    for expect in &mut timeline.expects {
+        if let FinalClaim::Holder(.., at) | FinalClaim::Believes(.., at) = &mut expect.kind {
+            at.get_or_insert(last);
+        }
+    }
+
+    let mut results = at_end.expectations.iter().zip(fencelab::run(&timeline).expectations);
+    let Some((differing, _)) = results.find(|(late, early)| late.passed != early.passed) else {
+        return Words::default();
+    };
+    let expected = differing.span.of(&text);
+    bilingual!(
+        zh: "不写`at`时，预期说的是所有租约都过期以后。要问最后一行之后的那一刻，请写`expect {expected} at {last}`，关于这把锁的其他预期也加上`at {last}`。",
+        en: " Without `at`, an expectation is about the time when all leases have run out. For the moment after the last line, write `expect {expected} at {last}`, and add `at {last}` to any other about the lock.",
+    )
 }
 
 /// Whether the run of a timeline has a harm or a risk.

@@ -2,6 +2,7 @@
 
 mod checked;
 mod claim;
+mod diff;
 mod picture;
 mod promise;
 mod prover;
@@ -14,4 +15,5 @@ pub use checked::CheckedClaim;
 pub use claim::{ClaimProofs, FixProofs, Proof};
 pub use promise::Promise;
 pub use prover::{Prover, SqlProver, TriedScript};
+pub use run::sentence_of_exercise;
 pub use verdict::{Flaw, Part, Refusal, Spot, Verdict};

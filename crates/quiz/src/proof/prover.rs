@@ -2,9 +2,9 @@
 
 use super::{
     checked::{CheckedClaim, FixStatus},
-    claim::{ClaimProofs, FixProofs, Proof},
+    claim::{ClaimProofs, FixProofs, Proof, with_goals_of},
+    diff::{with_changes, with_script_changes},
     picture::{picture_of_claim, picture_of_fix},
-    promise::Promise,
     text::{check_readable, first_slip},
     trial::{Trial, with_order},
     verdict::{Flaw, Part, Refusal, Spot, Verdict},
@@ -120,7 +120,7 @@ impl<'a> Prover<'a> {
         let tried = self.try_orders(proof).map_err(in_proof)?;
         checked.refuse(tried.slip().map(in_proof));
 
-        let Words { mut zh, mut en } = match sentence_of_key(claim.is_true, tried.verdict(None)) {
+        let Words { zh, en } = match sentence_of_key(claim.is_true, tried.verdict(None)) {
             Ok(sentence) => sentence,
             Err(refusal) if refusal.flaw.kind.stops_build() => return Err(refusal),
             Err(refusal) => {
@@ -132,20 +132,14 @@ impl<'a> Prover<'a> {
         if checked.is_proved() || !claim.is_true {
             checked.picture = tried.trial().map(|trial| picture_of_claim(proof, trial));
         }
-        if !checked.is_proved() {
-            return Ok(tried);
+        if !claim.is_true {
+            checked.refuse(tried.trial().and_then(Trial::goal_missed_in_turns).map(in_proof));
         }
-
-        // That may be the point, as with a job that runs twice. Or else the goal has the wrong value.
-        let in_turns = tried
-            .trial()
-            .filter(|trial| !claim.is_true && !trial.report.goals.is_empty())
-            .and_then(Trial::in_turns);
-        if in_turns.is_some_and(|timeline| Promise::of(proof).is_broken_by(&timeline)) {
-            zh += "即使轮流执行也会这样，和并发无关。";
-            en += " That happens even when the workers take turns, so it takes no race.";
+        if checked.is_proved() {
+            checked
+                .sentences
+                .push(bilingual!(zh: "答案的依据：{zh}", en: "proof of the key: {en}"));
         }
-        checked.sentences.push(bilingual!(zh: "答案的依据：{zh}", en: "proof of the key: {en}"));
         Ok(tried)
     }
 
@@ -221,9 +215,8 @@ impl<'a> Prover<'a> {
         }
         let Words { zh, en } = holds?;
         if checked.is_proved() {
-            checked
-                .sentences
-                .push(bilingual!(zh: "改法的依据：{zh}", en: "proof of the fix: {en}"));
+            let sentence = bilingual!(zh: "改法的依据：{zh}", en: "proof of the fix: {en}");
+            checked.sentences.push(with_changes_of_fix(&sentence, &without, &with));
             let picture = || picture_of_fix(&with, &without, checked.picture.as_deref());
             checked.fix = FixStatus::Proved((!with.is_sql).then(picture));
         }
@@ -332,6 +325,14 @@ impl<'a> Prover<'a> {
         };
         Err(Flaw::untried(Spot::Whole, message))
     }
+}
+
+fn with_changes_of_fix(sentence: &Words, without: &Proof, with: &Proof) -> Words {
+    if with.is_sql {
+        return with_script_changes(sentence, &without.text, &with.text);
+    }
+    // Both have the same goals, though not in the same place.
+    with_changes(sentence, &with_goals_of("", &without.text), &with_goals_of("", &with.text))
 }
 
 fn check_property(proof: &Proof) -> Result<(), Flaw> {

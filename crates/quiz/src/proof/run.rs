@@ -2,17 +2,20 @@
 
 use super::{
     claim::Proof,
+    diff::with_changes,
     prover::Prover,
     text::{check_readable, first_warning},
     verdict::{Flaw, Spot},
 };
 use fencelab::{
+    pick,
     program::Document,
-    timeline::parse,
+    timeline::{ast::FinalClaim, parse},
+    verdict::Expected,
     wording::{self, Lang},
 };
 use fencelab_lesson::{
-    Words, bilingual, holds,
+    Words, advice_on_moment, bilingual, holds,
     judge::{ANSWER_STATES_MAX, Reason},
     question::{Change, SolutionFlaw},
 };
@@ -65,7 +68,8 @@ impl Prover<'_> {
         let (solved, _) = split_goal(solution);
         let [story, solved] = [story, solved].map(|text| format!("{}\n", text.trim()));
         let (change, flaw) = Change::from_solution(&story, &goal, &solved);
-        Ok((change, slip.into_iter().chain(flaw.map(explained)).collect()))
+        let flaw = flaw.map(|flaw| explained(flaw, &change));
+        Ok((change, slip.into_iter().chain(flaw).collect()))
     }
 }
 
@@ -84,11 +88,15 @@ pub fn check_option(timeline: &str, expects: &str, is_right: bool) -> Result<Opt
             )
         }
         (false, true) => bilingual!(
-            zh: "运行结果符合这个选项的预期，它却没有标`[x]`：请标上，或者改它的预期",
-            en: "the run meets this option's expectation, but it has no `[x]`: mark it, or change what it expects",
+            zh: "运行结果符合这个选项的预期，它却没有标`[x]`：请标上，或者改它的预期。",
+            en: "the run meets this option's expectation, but it has no `[x]`: mark it, or change what it expects.",
         ),
     };
-    Err(Flaw::refuted(message))
+    Err(Flaw::refuted(followed_by(&message, &advice_on_moment(timeline, expects))))
+}
+
+fn followed_by(message: &Words, advice: &Words) -> Words {
+    Words::of(|lang| format!("{}{}", message.in_lang(lang), advice.in_lang(lang)))
 }
 
 /// An expectation with a misspelt name would be false for that reason alone. Returns the first warning.
@@ -135,7 +143,7 @@ fn split_goal(text: &str) -> (String, String) {
     (story, goal)
 }
 
-fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
+fn explained(flaw: SolutionFlaw, change: &Change) -> ExerciseFlaw {
     match flaw {
         SolutionFlaw::ThereAlready => ExerciseFlaw::Start(Flaw::refuted(bilingual!(
             zh: "这条时间线已经达到了目标，读者无事可做：请改时间线，或者改`expect`行",
@@ -146,8 +154,12 @@ fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
             let message =
                 bilingual!(zh: "这个解法不算数。{zh}", en: "this solution doesn't count. {en}");
             ExerciseFlaw::Solution(match reason {
-                Reason::Unmet(_) | Reason::GoalUnreadable(..) | Reason::AnotherOrder(..) => {
-                    Flaw::refuted(message)
+                Reason::Unmet(_) | Reason::GoalUnreadable(..) => {
+                    let advice = advice_on_moment(&change.solution, &change.goal);
+                    Flaw::refuted(followed_by(&message, &advice))
+                }
+                Reason::AnotherOrder(..) => {
+                    Flaw::refuted(followed_by(&message, &advice_on_one_run(change)))
                 }
                 _ => Flaw::unproved(Spot::Whole, message),
             })
@@ -162,6 +174,22 @@ fn explained(flaw: SolutionFlaw) -> ExerciseFlaw {
     }
 }
 
+/// A solution that only waits longer is right for its own run. An exercise that asks for the harm is about one run.
+fn advice_on_one_run(change: &Change) -> Words {
+    let start = parse(&format!("{}{}", change.timeline, change.goal)).timeline;
+    let harm = fencelab::run(&start).unmet_expectations().find_map(|unmet| match unmet.expected {
+        Expected::Final(FinalClaim::Holds(property)) => Some(property.as_text()),
+        _ => None,
+    });
+    let Some(harm) = harm else { return Words::default() };
+    bilingual!(
+        zh: "`holds`说的是每种顺序。写入总可能来得更晚，所以没有哪个锁延迟或租约在每种顺序下都成立。如果只问这一次运行，请对调两条时间线，让读者复现这个问题：目标写`expect {harm} violated`。",
+        en: " `holds` is about every order. No lock delay or lease holds in every order, since a write can always be later still. To ask about this one run, swap the two timelines, and have readers cause the harm: the goal is then `expect {harm} violated`.",
+    )
+}
+
+/// Says what was proved of an exercise, how readers can solve it, and what its solution changes.
+#[must_use]
 pub fn sentence_of_exercise(change: &Change) -> Words {
     let Words { zh: orders_zh, en: orders_en } = if change.is_about_every_order() {
         bilingual!(zh: "在每种顺序下都", en: "in every order")
@@ -174,12 +202,31 @@ pub fn sentence_of_exercise(change: &Change) -> Words {
             en: "Readers have to type, since the solution changes more than one time, or one store's rule.",
         )
     } else if change.controls.is_choice() {
-        bilingual!(zh: "读者可以选存储的条件，也可以手写。", en: "Readers can switch the store's rule, or type.")
+        bilingual!(zh: "读者可以点选。", en: "Readers get buttons.")
     } else {
-        bilingual!(zh: "读者可以拖动，也可以手写。", en: "Readers can drag, or type.")
+        bilingual!(zh: "读者可以拖动。", en: "Readers get a slider.")
     };
-    bilingual!(
+    let sentence = bilingual!(
         zh: "答案的依据：起点达不到目标，解法{orders_zh}达到了。{zh}",
         en: "proof of the key: the start misses the goal, and the solution meets it {orders_en}. {en}",
+    );
+    let changes = with_changes(&sentence, &change.timeline, &change.solution);
+    followed_by(&changes, &sentence_of_excuses(change))
+}
+
+/// A line about the rules that the solution breaks, since those don't bind students either. Empty if there are none.
+fn sentence_of_excuses(change: &Change) -> Words {
+    let excused = change.excused();
+    if excused.is_empty() {
+        return Words::default();
+    }
+    let Words { zh, en } = Words::of(|lang| {
+        let mut reasons: Vec<_> = excused.iter().map(|reason| reason.message(lang)).collect();
+        reasons.dedup();
+        reasons.join(pick!(lang, zh: "", en: " "))
+    });
+    bilingual!(
+        zh: "\n    解法改了故事本身，所以学生也可以这样改：{zh}",
+        en: "\n    The solution changes the story, so students may do the same: {en}",
     )
 }

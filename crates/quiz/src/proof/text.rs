@@ -7,7 +7,7 @@ use fencelab::{
     timeline::{Code, Diagnostic},
     wording,
 };
-use fencelab_lesson::Words;
+use fencelab_lesson::{Words, advice_on_moment};
 
 /// Fails with all errors of a text.
 pub(super) fn check_readable(document: &Document) -> Result<(), Flaw> {
@@ -42,7 +42,9 @@ fn unmet_expectation(document: &Document) -> Option<Flaw> {
     let timeline = &document.parsed().timeline;
     let run = fencelab::run(timeline);
     let unmet = run.expectations.iter().find(|expected| !expected.passed)?;
-    let message = Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang));
+    let advice = advice_on_moment(document.parsed().text(), "");
+    let message =
+        Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang) + advice.in_lang(lang));
     Some(Flaw::unproved(Spot::Line(unmet.line + 1), message))
 }
 

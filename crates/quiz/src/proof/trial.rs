@@ -1,6 +1,9 @@
 //! Judges what the explorer has found in a timeline or a program.
 
-use super::verdict::{Flaw, Spot, Verdict};
+use super::{
+    claim::with_goals_of,
+    verdict::{Flaw, Spot, Verdict},
+};
 use fencelab::{
     explore::{Answer, Caveat, Problem, Report, game::Stake, program_of},
     pick,
@@ -149,8 +152,37 @@ impl Trial {
             && !events.iter().any(|event| matches!(event.kind, EventKind::WriteAccepted { .. }))
     }
 
+    /// A goal that's missed although nobody gets in another's way probably has the wrong value. It counts if that run
+    /// also shows an accident, such as a retry that's applied twice, or has the proof's `property`.
+    pub(super) fn goal_missed_in_turns(&self) -> Option<Flaw> {
+        let in_turns = with_goals_of(self.document.parsed().text(), &self.in_turns()?);
+        let timeline = parse(&in_turns).timeline;
+        let run = fencelab::run(&timeline);
+        let missed = run.missed_goals.first()?;
+        let mut violated = run.verdicts.iter().filter(|verdict| !verdict.holds());
+        let is_accident = violated.any(|verdict| {
+            HARMS.contains(&Problem::Property(verdict.property))
+                || self.stake == Stake::Property(verdict.property)
+        });
+        if is_accident {
+            return None;
+        }
+
+        let Words { zh, en } = Words::of(|lang| {
+            wording::missed_goal(&missed.goal, missed.value, &timeline.cast, lang)
+        });
+        let place = timeline.goals.iter().position(|goal| goal.line == missed.goal.line)?;
+        Some(Flaw::unproved(
+            Spot::Line(self.document.parsed().timeline.goals.get(place)?.line + 1),
+            bilingual!(
+                zh: "即使轮流执行也达不到这个目标，所以它证明不了说法是错的：请检查目标的值。{zh}如果要说明的正是同一件事做了两次，请给这些写入加上同一个`key`；如果是别的问题，请用`property`写明",
+                en: "this goal is missed even when the workers take turns, so it doesn't prove the claim wrong: check its value. {en} If your point is that one thing is done twice, give those writes one `key`. For another harm, name it as the `property`",
+            ),
+        ))
+    }
+
     /// The timeline in which its workers run one after the other, without a timeline's pauses and faults.
-    pub(super) fn in_turns(&self) -> Option<String> {
+    fn in_turns(&self) -> Option<String> {
         match self.document.program() {
             Some(program) => Some(program.in_turn()),
             None => Some(program_of(self.document.parsed())?.in_turn()),

@@ -120,6 +120,31 @@ fn an_exercise_gets_its_slider_from_the_solution() {
 }
 
 #[test]
+fn a_write_that_moves_with_its_pause_is_dragged_along() {
+    let story = |pause, write| changed(LATE, &[("pause 15s", pause), ("2s A write", write)]);
+    let lost = "expect acknowledged-write-lost violated";
+    for (start, goal, solution) in [
+        (story("pause 3s", "4s A write"), lost, story("pause 15s", "16s A write")),
+        (story("pause 3s", "5s A write"), lost, story("pause 15s", "17s A write")),
+        // A shorter pause alone would leave the write late.
+        (story("pause 15s", "16s A write"), "expect S = \"b\"", story("pause 3s", "4s A write")),
+    ] {
+        let change = change(&exercise(&start, goal, &solution));
+        let dragged = change.controls.versions[0].timelines();
+        assert!(dragged.iter().any(|text| change.grade(text).is_pass()), "{solution}");
+        // The slider has to stay wherever it's dragged.
+        assert!(dragged.iter().all(|text| change.controls.find(text).is_some()), "{solution}");
+        assert_eq!(change.controls.find(&changed(&start, &[("13s B", "14s B")])), None);
+    }
+}
+
+#[test]
+fn a_question_without_a_wrong_option_is_unproved_and_still_asked() {
+    let block = crate::read(&CHOICE.replace("[ ]", "[x]"), Lang::En).expect("it builds");
+    assert!(told(&block.unproved()).starts_with("3: every option is right"));
+}
+
+#[test]
 fn an_exercise_refuses_cheats_but_not_other_answers() {
     let fenced = LATE.replace("any", "token > seen");
     let to_break = change(&block!("exercise.right"));

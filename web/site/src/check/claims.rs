@@ -1,5 +1,5 @@
 //! Has the prover execute the key and the fix of each claim in `lesson.toml`. Those in code blocks were proved when they
-//! were read.
+//! were read. Also notes what was proved of each exercise.
 
 use crate::{
     check::report::Report,
@@ -10,11 +10,18 @@ use crate::{
     },
     problem::Problem,
 };
-use fencelab_lesson::bilingual;
+use fencelab_lesson::{bilingual, question::Kind};
+use fencelab_quiz::proof::sentence_of_exercise;
 
 pub fn check(lesson: &Lesson, book: &Book, report: &mut Report) {
     for lang in &book.langs {
         report.proved.extend_from_slice(&lesson.prose(*lang).proved);
+    }
+    for item in lesson.items_of_toml() {
+        if let Kind::Change(change) = &item.kind {
+            let place = spot::of(&lesson.file, &item.id);
+            report.proved.push(Problem::new(sentence_of_exercise(change)).at(place));
+        }
     }
     for (id, claim, files) in lesson.claims_of_toml() {
         report.counts.add("claims", 1);

@@ -19,6 +19,8 @@ pub enum ProblemCode {
     SeveralRightAnswers,
     /// There's nothing to choose from.
     OneAnswer,
+    /// Every answer is marked as right.
+    AllRight,
     /// There are more wrong answers than people really believe.
     TooManyWrongAnswers,
     /// A wrong answer has no timeline that refutes it.
@@ -71,7 +73,7 @@ impl ProblemCode {
     /// Whether the question only lacks a proof: no run contradicts its key.
     #[must_use]
     pub fn is_unproved(self) -> bool {
-        matches!(self, Self::RefutesNothing | Self::Unexplored)
+        matches!(self, Self::AllRight | Self::RefutesNothing | Self::Unexplored)
     }
 }
 
@@ -103,8 +105,8 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
             zh: "这道题没有时间线：给正确选项写right = true",
             en: "this question has no timeline: mark each right answer with `right = true`"),
         ProblemCode::WrongMark => say!(lang,
-            zh: "这个选项的标记和运行结果不符：论断成立的选项，才写right = true",
-            en: "the run doesn't agree with this answer's mark: exactly those whose claim is true have `right = true`"),
+            zh: "这个选项的标记和运行结果不符：论断成立的选项，才写right = true。{detail}",
+            en: "the run doesn't agree with this answer's mark: exactly those whose claim is true have `right = true`.{detail}"),
         ProblemCode::NotOneVerdict => say!(lang,
             zh: "请给正好一个选项写right = true",
             en: "mark exactly one answer with `right = true`"),
@@ -123,6 +125,9 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
         ProblemCode::OneAnswer => say!(lang,
             zh: "至少要有两个选项",
             en: "there's nothing to choose from: add a second answer"),
+        ProblemCode::AllRight => say!(lang,
+            zh: "每个选项都是对的，这道题什么也没问：请加一个真有人相信的错误选项",
+            en: "every option is right, so this question asks nothing: add a wrong one that people believe"),
         ProblemCode::TooManyWrongAnswers => say!(lang,
             zh: "错误选项最多{WRONG_MAX}个，只留真有人相信的",
             en: "{WRONG_MAX} wrong answers at most: keep those that people believe"),
@@ -148,8 +153,8 @@ pub(super) fn message(code: ProblemCode, detail: &str, lang: Lang) -> String {
             zh: "没有解：solution要达到goal，不动keep里的行，有drag或options时还要是其中一种改法；排序题至少要有一种次序达到goal",
             en: "there is no solution: `solution` has to meet `goal`, to leave the lines of `keep` alone, and to be among the changes that `drag` and `options` offer; of steps, at least one order has to meet it"),
         ProblemCode::InOneOrderOnly => say!(lang,
-            zh: "换个次序，还会出现“{detail}”：改答案的时间线；如果只问这一次运行，就换一条expect（例如expect A rejected）",
-            en: "in another order of events, this still happens: {detail}. Change the answer's timeline or, if the question is about this run only, expect something else (`expect A rejected`)"),
+            zh: "换个次序，还会出现“{detail}”：改答案的时间线。锁延迟或租约再长，也不能在每种顺序下都成立。如果只问这一次运行，就换一条expect（例如expect A rejected），或者让读者复现这个问题（expect … violated）",
+            en: "in another order of events, this still happens: {detail}. Change the answer's timeline. No lock delay or lease holds in every order. If the question is about this run only, expect something else (`expect A rejected`), or have readers cause the harm (`expect … violated`)"),
         ProblemCode::Unexplored => say!(lang,
             zh: "次序没能试完，不能证明不会出现“{detail}”：删去答案里的一些行或客户端，或者换一条只问这一次运行的expect",
             en: "not every order could be tried, so this isn't ruled out: {detail}. Remove some lines or clients from the answer, or expect something about this run only"),

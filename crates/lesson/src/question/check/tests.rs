@@ -88,6 +88,17 @@ fn sound_questions_have_no_problems() {
 }
 
 #[test]
+fn a_question_whose_options_are_all_right_is_unproved() {
+    let confirmed = Key::Confirmed { expects: "expect A rejected".to_owned(), is_right: true };
+    for (kind, key) in [(ChooseKind::Marked, Key::Marked(true)), (ChooseKind::Answer, confirmed)] {
+        let all_right =
+            choices().into_iter().map(|option| ChooseOption { key: key.clone(), ..option });
+        assert_eq!(found(choose(kind, all_right.collect())), [ProblemCode::AllRight]);
+    }
+    assert!(ProblemCode::AllRight.is_unproved());
+}
+
+#[test]
 fn each_problem_of_a_choice_is_found() {
     use ProblemCode as P;
     let claims = |choices: &mut Vec<ChooseOption>, claim: &str| {
