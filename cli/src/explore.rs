@@ -193,15 +193,15 @@ pub fn file(
     let parsed = document.parsed();
     let explorer = assumptions.explorer();
     let go_on = &mut |_: u32| ControlFlow::Continue(());
-    let Some(explored) = explorer.report(&parsed, go_on) else {
+    let Some(explored) = explorer.report(parsed, go_on) else {
         return Answer::failure(
             say!(lang, zh: "这个程序读不懂。\n", en: "This program can't be read.\n"),
         );
     };
-    let table = policies.then(|| explorer.policy_reports(&parsed, StoreId(0), go_on));
+    let table = policies.then(|| explorer.policy_reports(parsed, StoreId(0), go_on));
     let table = table.flatten().unwrap_or_default();
     let is_broken = explored.answer == explore::Answer::Broken;
-    let fix = if is_broken { explorer.remedy(&parsed, go_on) } else { None };
+    let fix = if is_broken { explorer.remedy(parsed, go_on) } else { None };
     let change = |says: &str, text: &str| Change { says: says.to_owned(), text: text.to_owned() };
     let changes = Changes {
         fix: fix.map(|fix| change(&wording::remedy(&fix, &explored.cast, lang), &fix.text)),

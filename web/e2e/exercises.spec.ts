@@ -102,7 +102,7 @@ test("removing the fault doesn't count, unless an earlier release accepted it", 
   await asked.locator("summary").click();
   const text = (await asked.getByRole("textbox").inputValue()).replace("18s  Db restore", "");
   await asked.getByRole("textbox").fill(text);
-  await expect((await open()).locator(".fl-so-far")).toHaveText("This line has to stay: 18s Db restore");
+  await expect((await open()).locator(".fl-so-far")).toHaveText("That doesn't count. This exercise only grades the changes that it offers.");
   await page.evaluate((text) => localStorage.setItem("fencelab:1:05-scope:quiz:after-the-backup", `${text}\t`), text);
   await expect((await open()).locator("[data-right=true]")).toBeVisible();
 });
@@ -112,7 +112,7 @@ test("a larger change counts too, and the smaller one is told", async ({ page })
   const text = asked.getByRole("textbox", { name: "The timeline as text" });
   await asked.locator("summary").click();
   const start = await text.inputValue();
-  await text.fill(start.replace("pause 12s", "pause 50s") + '90s  A write "once more"\n');
+  await text.fill(start.replace("pause 12s", "pause 50s") + '90s  A pause 1s\n');
   await expect(asked.locator(".fl-why:visible")).toContainText("There's a smaller change");
 });
 

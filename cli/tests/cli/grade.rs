@@ -122,9 +122,13 @@ fn a_program_passes_if_it_is_safe_and_still_does_its_work() {
             (&[("\"1\"", "\"2\"")], "fail", "at the start was changed"),
             (&[("Stock", "Other")], "fail", "Stock was removed or renamed"),
             (&[("write -1", "stop")], "fail", "`A write -1` was removed"),
-            (&[("write -1", "write \"0\"")], "fail", "`A write -1` was removed"),
-            (&[("write -1", "write -1 row X")], "fail", "`A write -1` was removed"),
-            (&[("write -1", "write -1 lost")], "fail", "`A write -1` was removed"),
+            (&[("write -1", "write \"0\"")], "fail", "`A write -1` was changed"),
+            (&[("write -1", "write -1 row X")], "fail", "`A write -1` was changed"),
+            (
+                &[("write -1", "write -1 lost")],
+                "fail",
+                "whether `A write -1` or its reply gets lost",
+            ),
             (&[("write -1", "write -1 from read")], "fail", "doesn't count"),
             (
                 &[("worker A, B:\n", gateway), targets[0], targets[1]],
@@ -154,7 +158,7 @@ fn a_bug_that_shows_in_turn_and_a_marker_can_be_repaired() {
         &["--keep", "store Sent"],
         &[
             (&claim, "pass", "Safe"),
-            (&key, "fail", "has to stay: store Sent = \"0\""),
+            (&key, "fail", "has to stay: `store Sent = \"0\"`"),
             (&[("store Done", "store Done = \"yes\"")], "fail", "When A runs alone"),
         ],
     );
@@ -173,7 +177,7 @@ fn a_bug_that_shows_in_turn_and_a_marker_can_be_repaired() {
         &[],
         &[
             (&keyed, "pass", "Safe"),
-            (&[(" reply lost\n  retry", "")], "fail", "`A write +1 reply lost` was removed"),
+            (&[(" reply lost\n  retry", "")], "fail", "`A retry` was removed"),
         ],
     );
 }
@@ -294,7 +298,7 @@ fn a_repaired_timeline_keeps_its_story() {
                 "Goals met",
             ),
             (&[("S = \"B\"", "S = \"A\"")], "fail", "Instead"),
-            (&[("pause 30s", "pause 1s")], "fail", "`A pause 30s` was removed"),
+            (&[("pause 30s", "pause 1s")], "fail", "`A pause 30s` was changed"),
             (&[("12s  B", "40s  B")], "fail", "moved against each other"),
             (
                 &[
@@ -304,7 +308,7 @@ fn a_repaired_timeline_keeps_its_story() {
                 "fail",
                 "moved against each other",
             ),
-            (&[("write \"A\"", "write \"B\"")], "fail", "`A write \"A\"` was removed"),
+            (&[("write \"A\"", "write \"B\"")], "fail", "`A write \"A\"` was changed"),
             (&[("expect", "40s B retry\nexpect")], "fail", "`B retry` isn't part"),
             (&[("expect", "2s A partition\nexpect")], "fail", "`A partition` isn't part"),
             (&[("expect", "40s B renew -> storage accepts\nexpect")], "fail", "isn't part"),
@@ -343,12 +347,12 @@ fn a_timeline_to_break_keeps_its_design() {
         &[],
         &[
             (&[("1s A write", "9s A write")], "pass", "Goals met"),
-            (&[("lease 10s", "lease 2s")], "fail", "has to stay: lock L"),
+            (&[("lease 10s", "lease 2s")], "fail", "has to stay: `lock L"),
             (&[("11s B write", "3s B write")], "fail", "before its own client's `acquire`"),
-            (&[("10s B", "2s B"), ("11s B", "3s B")], "fail", "B writes although it knows"),
-            (&[("1s A write", "1s A release\n2s A write")], "fail", "A writes although it knows"),
+            (&[("10s B", "2s B"), ("11s B", "3s B")], "fail", "B writes without the lock"),
+            (&[("1s A write", "1s A release\n2s A write")], "fail", "A writes without the lock"),
             (&[("expect", "20s A write \"x\"\nexpect")], "fail", "isn't part"),
-            (&[("1s A write \"a\"", "20s A write \"a\" with token 9")], "fail", "was removed"),
+            (&[("1s A write \"a\"", "20s A write \"a\" with token 9")], "fail", "forges a token"),
         ],
     );
 }
@@ -368,7 +372,7 @@ fn a_question_is_graded_as_on_its_page() {
         &[
             ("a.tl", "pass", "Goals met"),
             ("b.tl", "fail", "Goal not met"),
-            ("c.tl", "fail", "This line has to stay: lock L"),
+            ("c.tl", "fail", "This line has to stay: `lock L"),
             ("d.tl", "fail", "changes that it offers"),
         ],
     );
@@ -386,7 +390,7 @@ fn own_expectations_do_not_spoil_an_answer_and_own_writes_do_not_make_one() {
         ("when-to-raise", "q-placed-raise.tl", " -> accepted", "pass"),
         ("freshly-renewed", "q-renewed.tl", "\n20s C write \"x\"", "fail"),
         ("freshly-renewed", "q-renewed.tl", "\n20s A write \"x\"", "fail"),
-        ("freshly-renewed", "q-renewed-broken.tl", "\n60s A write \"x\"", "pass"),
+        ("freshly-renewed", "q-renewed-broken.tl", "\n60s A write \"x\"", "fail"),
     ] {
         let text = fs::read_to_string(format!("{lesson}/{file}")).expect("it is there");
         let answer = put(&folder("grade-own"), "a.tl", [text.trim_end(), more].concat());

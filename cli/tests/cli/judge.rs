@@ -21,7 +21,7 @@ const STALE_READ: &str = "lock L lease 10s\nstore S = 0 accepts token >= seen\n0
 const SOLD: &str = "lock L lease 10s\nstore S = 1 accepts any\n0s A acquire\n2s A pause 15s\n11s B acquire\n\
     13s B write -1\n18s A write -1\n";
 const RETRIED: &str = "store S = 0 accepts any\n0s A write +30 reply lost\n2s A retry\n";
-const FAILOVER: &str = "lock L lease 10s tokens from 1\nstore S accepts token >= seen\n1s A acquire\n2s L failover losing 3s\n\
+const RESTORED: &str = "lock L lease 10s tokens from 1\nstore S accepts token >= seen\n0s L snapshot\n1s A acquire\n2s L restore\n\
     3s B acquire\n4s B write \"bob\"\n5s A write \"ann\"\n";
 
 const NOTHING_LOST: &str = "expect acknowledged-write-lost holds";
@@ -39,7 +39,6 @@ pub const ACCIDENTS: [Accident; 7] = [
             &[("token >= seen", "version = read")],
             &[("token >= seen", "content = read")],
             &[("1s A read", "1s A raise\n1s A read"), ("12s B read", "12s B raise\n12s B read")],
-            &[(" from read", "")],
             &[(" from read", ""), ("1s A read\n", ""), ("12s B read\n", "")],
         ],
     },
@@ -50,9 +49,9 @@ pub const ACCIDENTS: [Accident; 7] = [
         fixes: &[&[("any", "key once"), ("+30", "+30 key \"pay\"")]],
     },
     Accident {
-        start: FAILOVER,
+        start: RESTORED,
         goal: "expect S = \"bob\"",
-        fixes: &[&[("tokens from", "tokens log from"), (" losing 3s", "")]],
+        fixes: &[&[("restore", "restore bump 1000")], &[("3s B", "2s L skip 1000\n3s B")]],
     },
 ];
 
@@ -148,16 +147,20 @@ fn each_standard_fix_passes_everywhere() {
 #[test]
 fn lost_replies_repair_nothing() {
     let lost = [("\"bob\"", "\"bob\" reply lost"), ("\"ann\"", "\"ann\" reply lost")];
+    assert!(!is_proved_fix(LATE, &changed(LATE, &lost)));
     assert_grades(
         &case("lost-replies"),
-        &[(&lost, "What gets lost or repeated of `B write \"bob\"`")],
+        &[(&lost, "whether `B write \"bob\"` or its reply gets lost")],
     );
 }
 
 #[test]
 fn compare_and_set_passes_and_half_a_fix_comes_with_its_order() {
     let exercise = case("compare-and-set");
-    assert_grades(&exercise, &[(&[("token >= seen", "version = read")], PASS)]);
+    assert_grades(
+        &exercise,
+        &[(&[("token >= seen", "version = read")], PASS), (&[(" from read", "")], PASS)],
+    );
 
     let half = exercise.grade(&exercise.page.timeline.replace("B read", "B read S fenced"));
     let order = match half.reason() {
@@ -166,7 +169,7 @@ fn compare_and_set_passes_and_half_a_fix_comes_with_its_order() {
     };
     let order = order.expect("it fails in another order");
     assert_eq!(fencelab_lesson::holds(order, "expect acknowledged-write-lost violated"), Ok(true));
-    assert!(order.contains("B read S fenced"), "{order}");
+    assert!(order.contains("B read fenced"), "{order}");
 }
 
 #[test]
@@ -198,7 +201,8 @@ fn other_times_are_no_repair_even_if_the_goal_is_about_one_run() {
     );
     assert_grades(&exercise, &[(&[("12s A", "5s A")], "across the end of the lease")]);
 
-    let counted = Both::new(STALE_READ, "expect S = 2", &STALE_READ.replace(" from read", ""));
+    let counted =
+        Both::new(STALE_READ, "expect S = \"2\"", &changed(STALE_READ, ACCIDENTS[3].fixes[4]));
     assert_grades(&counted, &[(&[("12s B read", "14s B read")], "moved against each other")]);
 }
 
@@ -244,7 +248,7 @@ fn students_may_do_what_the_solution_does_and_no_more() {
 
 #[test]
 fn a_typed_exercise_can_be_solved_by_tapping_its_suggestions() {
-    for accident in &ACCIDENTS[..6] {
+    for accident in &ACCIDENTS {
         let exercise = Both::of(accident);
         let tapped = |text: &String| {
             let suggestions = exercise.page.suggestions(&fencelab::timeline::parse(text), Lang::En);

@@ -3,13 +3,14 @@
 use super::{
     case::{Case, Story},
     grade::{Grade, Limit, Reason},
+    lease::Leases,
     unlocked::{Sent, lost_lock, sent_writes},
 };
 use fencelab::{
     Run,
     explore::{game::Stake, program_of},
     ids::{RowId, StoreId, Value},
-    program::Program,
+    program::{Document, Program},
     sim::{Change, EventKind},
     store::{self, Policy},
     timeline::{
@@ -23,18 +24,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The start and the answer can both be run in turns.
 pub fn can_take_turns(case: &Case) -> Grade {
-    let stuck = [&case.start, &case.answer].into_iter().find(|story| program(story).is_none());
+    let stuck =
+        [&case.start, &case.answer].into_iter().find(|story| program(story.document).is_none());
     stuck.map(|_| Reason::NoTurns).into_iter().collect()
 }
 
-fn program(story: &Story) -> Option<Program> {
-    story.document.program().cloned().or_else(|| program_of(story.document.parsed()))
+fn program(document: &Document) -> Option<Program> {
+    document.program().cloned().or_else(|| program_of(document.parsed()))
 }
 
 /// The workers get as much done as the exercise's, alone and in turns.
 pub fn same_results(case: &Case) -> Grade {
-    let Some(given) = program(&case.start) else { return Grade::KEPT };
-    let Some(own) = program(&case.answer) else { return Reason::NoTurns.into() };
+    let Some(given) = program(case.start.document) else { return Grade::KEPT };
+    // A program can renew only so often in one lease, so a timeline's watchdog may need the exercise's shorter one.
+    let shortened = || Leases::of(case.start.timeline)?.put_back(case.answer.document);
+    let Some(own) = program(case.answer.document).or_else(|| program(&shortened()?)) else {
+        return Reason::NoTurns.into();
+    };
     let names: Vec<_> = given.workers.iter().map(|worker| worker.name.clone()).collect();
     let in_turn = (2..=names.len()).map(|count| &names[..count]);
 

@@ -100,6 +100,7 @@ pub const FIX: &[Rule] = &[
     Always(scene::same_start),
     Always(work::same_work),
     Always(trouble::keeps_trouble),
+    Always(trouble::still_acknowledged),
     Always(work::own_keys),
     Always(results::same_results),
 ];

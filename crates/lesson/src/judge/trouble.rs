@@ -92,6 +92,19 @@ pub fn adds_no_trouble(case: &Case) -> Grade {
     reasons.into_iter().chain(faults.map(|own| own.reason(Departure::Added))).collect()
 }
 
+/// A write that nobody acknowledges can't count as lost. So one whose request or reply is now lost has to be sent again.
+pub fn still_acknowledged(case: &Case) -> Grade {
+    let gets_reply = |step: &Step| !step.travel.lost && !step.travel.reply_lost;
+    let is_answered =
+        |given: &Step| case.answer.steps.iter().any(|own| given.is_done_by(own) && gets_reply(own));
+    let writes =
+        case.start.steps.iter().filter(|given| given.written().is_some() && gets_reply(given));
+    writes
+        .filter(|given| !is_answered(given))
+        .map(|given| given.reason(Departure::Mishap))
+        .collect()
+}
+
 /// A timeline has just the exercise's acquires, writes, jobs, pauses and faults.
 pub fn same_events(case: &Case) -> Grade {
     // Another kind of lock has other faults, which `keeps_trouble` compares.

@@ -68,7 +68,7 @@ fn a_prediction_has_a_score_and_hides_its_expectations() {
 fn a_wrong_key_is_refused_in_its_line() {
     assert_mistake(&block!("predict.wrong"), "[x]", "the run doesn't meet its expectation");
     assert_mistake(&block!("several.wrong"), "B's value", "but it has no `[x]`");
-    assert_mistake(&block!("exercise.wrong"), "solution", "doesn't meet the goal");
+    assert_mistake(&block!("exercise.wrong"), "solution", "Goal not met");
 }
 
 #[test]

@@ -2,14 +2,11 @@
 
 use super::{
     exercise::{Change, ChangeKind},
-    plan::{derived, with_axis},
+    plan::{derived, is_retimed, with_axis},
 };
 use crate::{
     judge::{ANSWER_STATES_MAX, Grade, Reason, Start},
-    timeline::{
-        expect::holds,
-        lines::{Bare, differing},
-    },
+    timeline::expect::holds,
 };
 use fencelab::{program::Document, timeline::ast::FinalClaim};
 
@@ -71,14 +68,4 @@ impl Change {
             }
         }
     }
-}
-
-/// Whether two texts differ in no more than times and lengths.
-pub(super) fn is_retimed(start: &str, solution: &str) -> bool {
-    let [gone, added] = differing(start, solution).map(|lines| {
-        let mut untimed: Vec<_> = lines.iter().map(Bare::untimed).collect();
-        untimed.sort();
-        untimed
-    });
-    gone == added
 }

@@ -3,14 +3,13 @@
 use super::{
     controls::{Controls, Drag, Version, axis_end, handles_of, moved_with_followers},
     exercise::{Change, ChangeKind},
-    from_solution::is_retimed,
 };
 use crate::{
     text::Words,
     timeline::{
         expect::holds,
         fact::handle,
-        lines::{differing, lines_changed},
+        lines::{Bare, differing, lines_changed},
     },
 };
 use fencelab::{
@@ -165,6 +164,16 @@ pub(super) fn derived(start: &str, goal: &str, solution: &str) -> Vec<Version<Wo
         }));
     }
     versions
+}
+
+/// Whether two texts differ in no more than times and lengths.
+pub(super) fn is_retimed(start: &str, solution: &str) -> bool {
+    let [gone, added] = differing(start, solution).map(|lines| {
+        let mut untimed: Vec<_> = lines.iter().map(Bare::untimed).collect();
+        untimed.sort();
+        untimed
+    });
+    gone == added
 }
 
 /// The value of a handle that turns a text into the solution, alone or with the lines that follow it.

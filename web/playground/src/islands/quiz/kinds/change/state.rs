@@ -126,7 +126,12 @@ impl ExerciseState {
         let Some(value) = gesture.value(&mut self.grab, &handle, drag.step.0) else { return };
         let value = value.min(drag.most).max(drag.least());
         if let Some(version) = self.version().filter(|_| value != handle.value) {
-            self.show(&version.dragged(self.text(), &handle, value));
+            let dragged = version.dragged(self.text(), &handle, value);
+            // A drag that moves several lines starts from the author's text, which lacks the reader's comments.
+            if self.text().matches('#').count() > dragged.matches('#').count() {
+                self.replaced = Some(self.text().to_owned());
+            }
+            self.show(&dragged);
         }
     }
 }
