@@ -99,7 +99,11 @@ pub fn same_declarations_in_task(case: &Case) -> Grade {
 
 fn changed_lines(case: &Case, has_to_stay: impl Fn(&Bare) -> bool) -> Vec<Reason> {
     let [mut given, own] = [&case.start, &case.answer].map(|story| plain_lines(story.document));
-    given.retain(|line| has_to_stay(line) && own.iter().all(|other| other.meaning != line.meaning));
+    // A check that is switched on and off again leaves the default spelled out.
+    let meaning = |line: &Bare| line.meaning.replace(" accepts any", "");
+    given.retain(|line| {
+        has_to_stay(line) && own.iter().all(|other| meaning(other) != meaning(line))
+    });
     given.into_iter().map(|line| Reason::LineChanged(line.text)).collect()
 }
 
