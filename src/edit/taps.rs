@@ -8,7 +8,7 @@ mod start_over;
 mod statements;
 
 pub use position::Position;
-pub use start_over::without_steps;
+pub use start_over::{without_expects, without_steps};
 
 use super::{insert, suggestion::Scene};
 use crate::{
@@ -259,8 +259,10 @@ fn has_same_machines(one: &Timeline, other: &Timeline) -> bool {
 }
 
 fn with_enough_workers(timeline: &Timeline) -> Cow<'_, Timeline> {
+    // A new worker is called by a letter, which wouldn't fit beside an author's own names.
+    let has_only_letters = timeline.cast.clients.iter().all(|name| name.len() == 1);
     let mut timeline = Cow::Borrowed(timeline);
-    while timeline.cast.clients.len() < WORKERS_MIN {
+    while has_only_letters && timeline.cast.clients.len() < WORKERS_MIN {
         let Some(name) = super::suggestion::free_letter(&timeline.cast) else { break };
         timeline.to_mut().cast.clients.push(name);
         timeline.to_mut().clients.push(ClientSpec::default());

@@ -25,13 +25,21 @@ pub fn time(time: Ms) -> String {
     if time > SECONDS_MAX { spell_time(time) } else { time.to_string() }
 }
 
+/// What a client gets or releases. An author may have named the one lock after its service, and nobody gets that.
+fn lock_as_object(lock: LockId, cast: &Cast, lang: Lang) -> String {
+    let name = cast.lock(lock).to_string();
+    let is_service = name.to_lowercase().ends_with("service") || name.ends_with("服务");
+    if is_service && cast.locks.len() == 1 { say!(lang, zh: "锁", en: "the lock") } else { name }
+}
+
 /// What happened, as one sentence.
 #[must_use]
 pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
     let client = client(event, cast);
     match event.kind {
         EventKind::Granted { lock, grant, .. } => {
-            let (lock, token, until) = (cast.lock(lock), granted(&grant, lang), grant.expires_at);
+            let lock = lock_as_object(lock, cast, lang);
+            let (token, until) = (granted(&grant, lang), grant.expires_at);
             match until {
                 Ms::FOREVER => say!(lang,
                     zh: "{client}拿到{lock}：{token}，永不到期。",
@@ -112,7 +120,7 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
                 en: "{client} releases {lock}, which {holder} holds. Nobody tells {holder}.")
         }
         EventKind::Released { lock, .. } => {
-            let lock = cast.lock(lock);
+            let lock = lock_as_object(lock, cast, lang);
             say!(lang, zh: "{client}释放{lock}。", en: "{client} releases {lock}.")
         }
         EventKind::ReleaseDenied { lock, reason, .. } => {

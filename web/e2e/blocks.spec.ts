@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { test } from "./lms";
+import { button } from "./machines";
 
 const command = process.env["FENCELAB_CLI"] ?? "fencelab";
 
@@ -33,4 +34,29 @@ test("a prediction, checkboxes and an exercise reach the grade and the report", 
   await expect.poll(() => lms.records["ada"]?.["cmi.core.lesson_status"]).toBe("completed");
   expect(Number(lms.records["ada"]?.["cmi.core.score.raw"])).toBeCloseTo(66.7, 0);
   expect(lms.report("ada", "student_response")).toEqual({ 0: "correct", 1: "wrong/b+c", 2: "correct" });
+});
+
+const BOARD = "lock L  lease 10s\nstore S\n";
+const TASK = [
+  "~~~fencelab-quiz\nGet a write in without the lock.",
+  `\`\`\`timeline machines\n${BOARD}expect non-holder-write-accepted violated\n\`\`\``,
+  `\`\`\`timeline solution\n${BOARD}0s A acquire\n11s A write "late"\n\`\`\`\n~~~`,
+].join("\n\n");
+
+test("a task on the machines is scored, and comes back with its steps", async ({ page, lms }, testInfo) => {
+  test.slow();
+  const lessons = testInfo.outputPath("lessons");
+  mkdirSync(join(lessons, "01-first"), { recursive: true });
+  writeFileSync(join(lessons, "01-first/en.md"), `# Week 7\n\n${TASK}`);
+  execFileSync(command, ["build", lessons]);
+  lms.files = unzipSync(readFileSync(join(lessons, "site/en/scorm/01-first.zip")));
+
+  const question = (await lms.launch(page)).locator('[data-item="01-first-q1"]');
+  for (const tap of ["A acquire", "expire", "A write"]) await button(question, tap).click();
+  await expect(question.locator(".fl-so-far")).toHaveAttribute("data-right");
+  await expect.poll(() => lms.records["ada"]?.["cmi.core.score.raw"]).toBe("100");
+
+  const again = await lms.launch(page);
+  await expect(again.locator(".fl-machine-store")).toContainText("late");
+  await expect(again.locator(".fl-so-far")).toHaveAttribute("data-right");
 });

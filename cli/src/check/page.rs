@@ -65,13 +65,17 @@ pub fn check(file: &Path, text: &str, log: &mut Log) -> Option<u8> {
 
     page.refuse(0, &stray_fences(text));
     let mut ids = BTreeSet::new();
-    for code in code_blocks(text) {
-        let Some(block) = read_block(&code, &mut ids) else { continue };
+    let mut blocks = code_blocks(text);
+    blocks.retain(|code| BlockKind::of(&code.fence, &code.text).is_some());
+    for (index, code) in blocks.iter().enumerate() {
+        let Some(block) = read_block(code, &mut ids) else { continue };
         page.warn(code.line, &block.warnings);
         match block.kind {
             _ if !block.mistakes.is_empty() => page.refuse(code.line, &block.mistakes),
-            BlockKind::Quiz => page.quiz(&code),
-            BlockKind::Figure => page.figure(&code, &block),
+            BlockKind::Quiz => page.quiz(code),
+            // A solution is checked with its task.
+            BlockKind::Figure if code.is_solution() => {}
+            BlockKind::Figure => page.figure(code, &block.with_solutions(&blocks[index + 1..])),
         }
     }
     Some(page.status)
@@ -141,12 +145,24 @@ impl Page<'_> {
     }
 
     fn figure(&mut self, code: &CodeBlock, block: &Block) {
-        if let Err(mistakes) = element_setup(&code.text, &|name| block.attribute(name), self.lang) {
-            for mistake in mistakes {
-                self.say(code.line, UNREADABLE, &mistake.message);
+        let tasks = match element_setup(&code.text, &|name| block.attribute(name), self.lang) {
+            Ok(setup) => setup.tasks.len(),
+            Err(mistakes) => {
+                for mistake in mistakes {
+                    self.say(code.line, UNREADABLE, &mistake.message);
+                }
+                return;
             }
+        };
+        if tasks > 0 {
+            let solved = block.solutions.len();
+            let summary = say!(self.lang,
+                zh: "任务：{tasks}个，其中{solved}个有解法证明做得到",
+                en: "tasks for the reader: {tasks}. Shown to be possible by a `timeline solution`: {solved}");
+            self.say(code.line, 0, &summary);
             return;
         }
+
         let explorer = Explorer::new(Options::default());
         let document = Document::parse(&code.text);
         let status = timeline::judge(&document, explorer, self.file, Some(code.line), self.log);

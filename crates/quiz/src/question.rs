@@ -73,8 +73,9 @@ pub fn question(
                 ExerciseFlaw::Start(flaw) => placed_in(&start, flaw),
                 ExerciseFlaw::Solution(flaw) => placed_in(&solution, flaw),
             };
-            let (change, flaws) =
-                prover.prove_exercise(&start.text, &solution.text).map_err(placed)?;
+            let prove =
+                if start.has_machines { Prover::prove_task } else { Prover::prove_exercise };
+            let (change, flaws) = prove(prover, &start.text, &solution.text).map_err(placed)?;
             unproved.extend(flaws.into_iter().flat_map(placed));
             if unproved.is_empty() {
                 proved.push((solution.line, sentence_of_exercise(&change)));

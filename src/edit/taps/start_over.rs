@@ -9,10 +9,19 @@ use std::collections::BTreeSet;
 /// The text without its steps and their `expect` lines. A worker that only the steps named gets a line of its own.
 #[must_use]
 pub fn without_steps(parsed: &Parsed) -> String {
+    without_expects_and(parsed, parsed.timeline.lines.iter().map(|line| line.number))
+}
+
+/// The text without its `expect` lines.
+#[must_use]
+pub fn without_expects(parsed: &Parsed) -> String {
+    without_expects_and(parsed, std::iter::empty())
+}
+
+fn without_expects_and(parsed: &Parsed, lines: impl Iterator<Item = u32>) -> String {
     let timeline = &parsed.timeline;
-    let steps = timeline.lines.iter().map(|line| line.number);
     let deleted: BTreeSet<u32> =
-        steps.chain(timeline.expects.iter().map(|expect| expect.number)).collect();
+        lines.chain(timeline.expects.iter().map(|expect| expect.number)).collect();
     let kept = (0..=parsed.line_of(u32::MAX)).filter(|line| !deleted.contains(line));
     let kept: String = kept.map(|line| parsed.whole_line(line).of(parsed.text())).collect();
 

@@ -17,7 +17,7 @@ pub fn event_without_tokens(happened: &Event, cast: &Cast, lang: Lang) -> String
     let client = client(happened, cast);
     match happened.kind {
         EventKind::Granted { lock, grant, .. } => {
-            let lock = cast.lock(lock);
+            let lock = super::lock_as_object(lock, cast, lang);
             match grant.expires_at {
                 Ms::FOREVER => say!(lang,
                     zh: "{client}拿到{lock}，永不到期。",

@@ -183,12 +183,13 @@ const LAYERS: [Folder; 17] = [
             "surface",
             "figures",
             "machines",
+            "board",
             "editor",
             "explorer",
             "opener",
             "sql",
             "islands/figure | islands/lab | islands/quiz | islands/level | islands/challenge | islands/check_sql | \
-             islands/connections | islands/interview | islands/machines",
+             islands/connections | islands/interview",
         ],
         exempt: &["lib", "mount", "islands", "ui"],
         includes_tests: true,
@@ -218,7 +219,7 @@ const LAYERS: [Folder; 17] = [
         path: "web/playground/src/islands/quiz/kinds",
         layers: &[
             "ui/words | ui/list | ui/listing | ui/spans | ui/note | ui/translatable | ui/hooks",
-            "ui/share/use_changes | surface",
+            "ui/share/use_changes | surface | board",
             "islands/quiz/kinds",
         ],
         imports_min: 50,

@@ -18,6 +18,11 @@ export interface BlockRemark {
   en: string;
 }
 
+// The attribute that takes a further `timeline solution`, in an element that has these already.
+export function nextSolution(names: string[]): string {
+  return `solution-${names.filter((name) => name.startsWith("solution-")).length + 1}`;
+}
+
 export const TAGS = { timeline: "fencelab-timeline", "fencelab-quiz": "fencelab-quiz" };
 
 // A remark as a page shows it. The wrong line stands between what's wrong and what to do.

@@ -93,7 +93,7 @@ export interface FencelabAttributes {
   fix?: string | undefined;
   /** Adds "Edit", which opens the text. */
   editable?: boolean | "" | undefined;
-  /** Shows the three machines, with buttons for each worker. */
+  /** Shows the three machines, with buttons for each worker. The text's `expect` lines are the reader's tasks. */
   machines?: boolean | "" | undefined;
   /** Hides the outcome, the store's answers, the slider's colours and the captions. */
   verdict?: "hidden" | undefined;

@@ -2,7 +2,8 @@
 
 import type { FencelabMarkdownOptions } from "fencelab/remark";
 import { isChineseTag } from "../element/attributes";
-import { type Block, type BlockRemark, shownRemark } from "../element/block";
+import { type Block, type BlockRemark, nextSolution, shownRemark } from "../element/block";
+import { element } from "./hast";
 import { readBlock, strayFences, tooManyBlocks } from "./module";
 import { renderQuiz } from "./quiz";
 import { quotedLine } from "../element/quiz/reading";
@@ -45,7 +46,7 @@ export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rende
   }
 
   const ids = new Set<string>();
-  const results = page.blocks.map(({ info, text, line, lastLine }) => {
+  const blocks = page.blocks.map(({ info, text, line, lastLine }) => {
     const source = lines.slice(line - 1, lastLine).join("\n");
     const read = (takenIds: string[]): Block | null => readBlock(info, text, source, page.linesAbove + line, takenIds);
     // Passing all ids to the module for each block would take quadratic time.
@@ -53,6 +54,12 @@ export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rende
     const id = block?.attributes.find(([name]) => name === "id")?.[1];
     if (id !== undefined && ids.has(id)) block = read([id]);
     if (id !== undefined) ids.add(id);
+    return block;
+  });
+  attachSolutions(blocks);
+
+  const results = page.blocks.map(({ text, line }, index) => {
+    const block = blocks[index];
     if (!block) return undefined;
 
     const rendered = renderBlock(block, options);
@@ -71,7 +78,23 @@ export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rende
   return results;
 }
 
+function isSolution(block: Block): boolean {
+  return block.mistakes.length === 0 && block.attributes.some(([name]) => name === "solution");
+}
+
+// Makes each solution an attribute of the block above it.
+function attachSolutions(blocks: (Block | null)[]): void {
+  let owner: Block["attributes"] = [];
+  for (const block of blocks) {
+    if (!block) continue;
+    if (isSolution(block)) owner.push([nextSolution(owner.map(([name]) => name)), block.text]);
+    else owner = block.attributes;
+  }
+}
+
 function renderBlock(block: Block, options: FencelabMarkdownOptions): Rendered {
+  if (isSolution(block)) return { kind: "element", element: element("div", { hidden: "hidden" }), warnings: [] };
+
   const isFigure = block.language === "timeline";
   const attributes: Record<string, string> = isFigure ? { lang: "en" } : {};
   if (options.lang) attributes["lang"] = options.lang;

@@ -3,6 +3,7 @@
 //! Components draw a [`fencelab::Run`]; they compute nothing about it. A page holds islands: elements with
 //! static HTML rendered when the site was built. Once they are near the view, a loader mounts them (`mount.rs`).
 
+mod board;
 mod editor;
 mod explorer;
 mod figures;
@@ -15,6 +16,7 @@ mod sql;
 mod surface;
 mod ui;
 
+pub use board::MachinesIsland;
 pub use explorer::{ExplorerData, ExplorerIsland, Start};
 pub use figures::{ConnectionsData, FigureProps, StepRequest};
 #[cfg(feature = "csr")]
@@ -27,7 +29,6 @@ pub use islands::{
     interview::{InterviewData, InterviewIsland},
     lab::{EditedFigure, Given, LabIsland, LabProps, Opened, cases, model},
     level::{LevelData, LevelIsland},
-    machines::MachinesIsland,
     quiz::{self, QuizData, QuizIsland, SelfTestData, question_svg},
 };
 #[cfg(feature = "csr")]

@@ -7,7 +7,7 @@ mod browser;
 
 use browser::{dispatch, event, find, place, settle, translate, words};
 use fencelab::wording::Lang;
-use fencelab_diagram::controls::{Setup, Task, TaskGoal};
+use fencelab_diagram::controls::{Setup, Task};
 use fencelab_playground::{FigureProps, LabIsland, LabProps, MachinesIsland};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{Element, HtmlElement, HtmlTextAreaElement};
@@ -26,7 +26,8 @@ struct Mounted<Island: BaseComponent> {
 }
 
 async fn block(text: &str, tasks: Vec<Task>, lang: Lang) -> Mounted<MachinesIsland> {
-    let setup = Setup { has_machines: true, tasks, ..Setup::default() };
+    let setup =
+        Setup { has_machines: true, starts_empty: !tasks.is_empty(), tasks, ..Setup::default() };
     Mounted::new(FigureProps::new("test", "machines", text, setup, lang)).await
 }
 
@@ -149,17 +150,17 @@ async fn a_button_that_isnt_allowed_does_nothing_and_keeps_the_focus() {
 
 #[wasm_bindgen_test]
 async fn each_task_is_ticked_when_a_run_meets_it() {
-    let task = |goal, worker: Option<&str>, say: &str| Task {
-        goal,
-        worker: worker.map(str::to_owned),
+    let task = |goal: &str, say: &str| Task {
+        goal: goal.to_owned(),
+        solution: None,
         say: say.to_owned(),
         hint: format!("hint to {say}"),
         finding: format!("about {say}"),
     };
     let tasks = vec![
-        task(TaskGoal::Lost, Some("B"), "lose"),
-        task(TaskGoal::Rejected, None, "reject"),
-        task(TaskGoal::LetIn, None, "let in"),
+        task("expect acknowledged-write-lost violated\nexpect S = \"price 90\"", "lose"),
+        task("expect A rejected stale", "reject"),
+        task("expect non-holder-write-accepted violated", "let in"),
     ];
     let block = block(LESSON, tasks, Lang::En).await;
     block.shows("[aria-label=B] [name=write]", "Write price 95");

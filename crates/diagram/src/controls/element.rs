@@ -1,6 +1,6 @@
 //! Reads the text and the attributes of the npm package's `<fencelab-timeline>`. No build has checked them.
 
-use super::{NOTHING, Setup, options::FigureOptions, planned};
+use super::{NOTHING, Setup, Task, check_tasks, options::FigureOptions, planned};
 use fencelab::{
     program::{is_program, timeline_pitfalls},
     say,
@@ -164,7 +164,7 @@ fn read_attributes(
     let chosen = options.setup(text).map_err(|words| words.in_lang(lang).to_owned())?;
     // React and Vue may write `machines={false}` as a text.
     if attribute("machines").is_some_and(|value| value != "false") {
-        return with_machines(chosen, attribute, lang);
+        return with_machines(text, chosen, attribute, lang);
     }
 
     let wants_buttons = chosen.accepts.as_ref().is_some_and(|rules| !rules.is_empty());
@@ -181,6 +181,7 @@ fn read_attributes(
 }
 
 fn with_machines(
+    text: &str,
     chosen: Setup,
     attribute: &dyn Fn(&str) -> Option<String>,
     lang: Lang,
@@ -191,7 +192,22 @@ fn with_machines(
             zh: "`{name}`不能和`machines`一起用：请删掉一个",
             en: "`{name}` doesn't work together with `machines`: delete one"));
     }
-    Ok(Setup { has_machines: true, is_standalone: true, handle: Some(NOTHING), ..chosen })
+
+    let mut tasks = Task::all_of(text, &chosen.names, lang);
+    let mut solutions = (1..).map_while(|number| attribute(&format!("solution-{number}")));
+    for task in &mut tasks {
+        task.solution = solutions.next();
+        if task.solution.is_none() {
+            break;
+        }
+    }
+    if solutions.next().is_some() {
+        return Err(say!(lang,
+            zh: "解法比任务多：每个`timeline solution`对应一行`expect`，而且起点不能已经符合所有的`expect`行",
+            en: "there are more solutions than tasks: each `timeline solution` needs an `expect` line, and the start mustn't meet them all"));
+    }
+    check_tasks(text, &tasks).map_err(|words| words.in_lang(lang).to_owned())?;
+    Ok(Setup { tasks, has_machines: true, is_standalone: true, handle: Some(NOTHING), ..chosen })
 }
 
 fn items(list: &str) -> impl Iterator<Item = &str> {

@@ -25,4 +25,4 @@ pub use setup::{Fix, NOTHING, Setup, planned};
 pub use slider::{Slider, Still};
 pub use sweep::{has_only_named_controls, slider_matters, sweep};
 pub use switch::{Setting, Switch};
-pub use task::{Task, TaskGoal};
+pub use task::{Task, check_tasks};

@@ -51,9 +51,12 @@ pub struct Setup {
     /// Whether it shows the three machines, and the reader is the workers.
     #[serde(rename = "machines", skip_serializing_if = "std::ops::Not::not")]
     pub has_machines: bool,
-    /// What the reader of those should make happen. The story then starts without its steps.
+    /// What the reader of those should make happen, one after the other.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub tasks: Vec<Task>,
+    /// Whether the machines start without the text's steps, since those would solve a task.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub starts_empty: bool,
     /// The event of each step, if the figure is a case.
     #[serde(skip)]
     pub steps: Vec<EventId>,

@@ -18,6 +18,7 @@ pub struct DraftProof {
     pub property: Option<String>,
     pub short_pauses: bool,
     pub is_program: bool,
+    pub has_machines: bool,
     pub role: Role,
 }
 
@@ -90,20 +91,28 @@ pub fn check_none_is_misspelt(below_options: &[Node]) -> Result<(), Mistake> {
 impl DraftProof {
     fn read(fence: Fence, text: String, line: usize) -> Result<Self, Mistake> {
         let is_program = fence.language == "program";
-        let mut proof =
-            Self { line, text, property: None, short_pauses: false, is_program, role: Role::Main };
+        let mut proof = Self {
+            line,
+            text,
+            property: None,
+            short_pauses: false,
+            is_program,
+            has_machines: false,
+            role: Role::Main,
+        };
         for Word { name, value } in fence.words {
             match (name.to_lowercase().as_str(), value) {
                 ("fix", None) => proof.role = Role::Fix,
                 ("solution", None) => proof.role = Role::Solution,
+                ("machines", None) => proof.has_machines = true,
                 ("short-pauses", None) => proof.short_pauses = true,
                 ("property", Some(property)) => proof.property = Some(property),
                 _ => {
                     return Err(Mistake::new(
                         line,
                         bilingual!(
-                            zh: "不认识`{name}`：证明的语言后面只能写`fix`、`solution`、`short-pauses`和`property=名字`",
-                            en: "`{name}` means nothing here: a proof's language can be followed by `fix`, `solution`, `short-pauses` and `property=NAME`",
+                            zh: "不认识`{name}`：证明的语言后面只能写`fix`、`solution`、`machines`、`short-pauses`和`property=名字`",
+                            en: "`{name}` means nothing here: a proof's language can be followed by `fix`, `solution`, `machines`, `short-pauses` and `property=NAME`",
                         ),
                     ));
                 }

@@ -77,6 +77,9 @@ impl Draft {
             if let Some(solution) = solution {
                 return Err(solution_with_options(solution.line));
             }
+            if let Some(board) = main.iter().chain(&fix).find(|proof| proof.has_machines) {
+                return Err(machines_with_options(board.line));
+            }
             kind = DraftKind::with_options(main, fix, &options, &mut nodes, &mut below)?;
         } else {
             let (start, solution) = timelines_of_exercise(main, fix, solution, line)?;
@@ -285,6 +288,11 @@ fn solution_with_options(line: usize) -> Mistake {
             en: "an exercise has no options: take out those, or this solution. If it belongs to the next question, begin that with a heading (## …)",
         ),
     )
+}
+
+fn machines_with_options(line: usize) -> Mistake {
+    let message = bilingual!(zh: "`machines`只用于动手题：请删掉它，或者把选项换成一段`timeline solution`", en: "only an exercise can have `machines`: take out that word, or replace the options by a `timeline solution`");
+    Mistake::new(line, message)
 }
 
 fn fix_without_claim(line: usize) -> Mistake {

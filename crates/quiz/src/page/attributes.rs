@@ -5,13 +5,13 @@ use crate::{markdown::fence::Word, mistake::Mistake};
 use fencelab_lesson::{Words, bilingual};
 
 const OF_QUIZ: [&str; 5] = ["id", "lang", "theme", "seed", "attempts"];
-const OF_FIGURE: [&str; 15] = [
+const OF_FIGURE: [&str; 16] = [
     "id", "lang", "theme", "ask", "say", "handle", "accepts", "store", "names", "fix", "fixed",
-    "verdict", "loading", "editable", "machines",
+    "verdict", "loading", "editable", "machines", "solution",
 ];
 
 /// The attributes that take no value.
-const FLAGS: [&str; 2] = ["editable", "machines"];
+const FLAGS: [&str; 3] = ["editable", "machines", "solution"];
 
 /// What generators take for any code block. These only get a warning, since they decide nothing for a reader.
 const OF_GENERATORS: [&str; 6] =

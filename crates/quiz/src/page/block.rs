@@ -15,6 +15,8 @@ pub struct Block {
     pub mistakes: Vec<Mistake>,
     /// What its author may not have meant.
     pub warnings: Vec<Mistake>,
+    /// The texts that its element gets as `solution-1`, `solution-2` and so on.
+    pub solutions: Vec<String>,
 }
 
 impl Block {
@@ -23,20 +25,38 @@ impl Block {
     pub fn read(code: &CodeBlock, taken_ids: &[String]) -> Option<Self> {
         let kind = BlockKind::of(&code.fence, &code.text)?;
         let Attributes { values, mistake, warnings } = Attributes::read(&code.fence.words, kind);
-        let mut block = Self { kind, attributes: values, mistakes: Vec::new(), warnings };
+        let mut block = Self {
+            kind,
+            attributes: values,
+            mistakes: Vec::new(),
+            warnings,
+            solutions: Vec::new(),
+        };
 
         let wrong_fence = fence_mistake(code, kind).or(mistake);
         if let Some(mistake) = wrong_fence.or_else(|| block.id_mistake(taken_ids)) {
             block.mistakes.push(mistake);
         } else if kind == BlockKind::Figure {
-            block.mistakes = figure::check(&code.text, &mut block.warnings);
+            let has_machines = block.attribute("machines").is_some();
+            block.mistakes = figure::check(&code.text, has_machines, &mut block.warnings);
         }
         Some(block)
+    }
+
+    /// Adds the solutions that the page's later blocks of ours begin with.
+    #[must_use]
+    pub fn with_solutions<'a>(self, later: impl IntoIterator<Item = &'a CodeBlock>) -> Self {
+        let solutions = later.into_iter().take_while(|code| code.is_solution());
+        Self { solutions: solutions.map(|code| code.text.clone()).collect(), ..self }
     }
 
     /// The value of the attribute with this name.
     #[must_use]
     pub fn attribute(&self, name: &str) -> Option<String> {
+        if let Some(number) = name.strip_prefix("solution-") {
+            let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+            return self.solutions.get(index).cloned();
+        }
         let (_, value) = self.attributes.iter().find(|(own, _)| *own == name)?;
         Some(value.clone())
     }

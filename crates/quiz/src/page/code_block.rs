@@ -19,6 +19,17 @@ pub struct CodeBlock {
 }
 
 impl CodeBlock {
+    /// Whether it's a `timeline solution`, which solves a task of the `timeline machines` block above it.
+    #[must_use]
+    pub fn is_solution(&self) -> bool {
+        self.is_figure_with("solution")
+    }
+
+    pub(super) fn is_figure_with(&self, flag: &str) -> bool {
+        self.fence.words.iter().any(|word| word.name.eq_ignore_ascii_case(flag))
+            && BlockKind::of(&self.fence, &self.text) == Some(BlockKind::Figure)
+    }
+
     /// The block that an element's text is, if it was pasted with its fences.
     #[must_use]
     pub fn pasted(source: &str, kind: BlockKind) -> Option<Self> {

@@ -5,12 +5,13 @@ use fencelab::{
     program::{Document, is_program},
     say,
     timeline::{Diagnostic, Severity},
+    verdict::{Checked, Expected},
     wording::{self, Lang},
 };
 use fencelab_lesson::Words;
 
 /// Returns the mistakes, and adds the warnings. Their lines count from the fence.
-pub fn check(text: &str, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
+pub fn check(text: &str, has_machines: bool, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
     // The figure's setup refuses a program as a whole, so its single lines don't matter.
     if is_program(text) {
         return Vec::new();
@@ -33,7 +34,8 @@ pub fn check(text: &str, warnings: &mut Vec<Mistake>) -> Vec<Mistake> {
     // A figure may well show a goal being missed, so only a false expectation is a mistake.
     let timeline = &document.parsed().timeline;
     let run = fencelab::run(timeline);
-    let unmet = run.unmet_expectations().map(|unmet| Mistake {
+    let is_task = |unmet: &Checked| has_machines && matches!(unmet.expected, Expected::Final(_));
+    let unmet = run.unmet_expectations().filter(|unmet| !is_task(unmet)).map(|unmet| Mistake {
         line: line_in_block(unmet.line),
         message: Words::of(|lang| wording::expectation(unmet, &timeline.cast, lang)),
         kind: MistakeKind::Refuted,

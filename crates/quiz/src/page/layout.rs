@@ -97,21 +97,23 @@ fn without_containers(text: &str) -> String {
 }
 
 /// A mistake for each line that looks like the start of a block of ours, but is none, as right below an HTML tag. Readers
-/// would see that block's text, with a quiz's answers. The lines are those of the page.
+/// would see that block's text, with a quiz's answers. A solution that belongs to no block is a mistake, too. The lines
+/// are those of the page.
 #[must_use]
 pub fn stray_fences(page: &str) -> Vec<Mistake> {
     let page = with_unix_line_ends(page);
     let is_indent = |sign| is_blank(sign) || sign == '>';
     let lines: Vec<_> = page.lines().map(|line| line.trim_start_matches(is_indent)).collect();
     let mut is_code = vec![false; lines.len()];
-    for block in code_blocks(&page) {
+    let blocks = code_blocks(&page);
+    for block in &blocks {
         // Another tool's block that never ends may have taken in one of ours.
         let is_whole = block.is_closed || BlockKind::of(&block.fence, &block.text).is_some();
         let length = if is_whole { block.text.lines().count() + 1 } else { 1 };
         is_code.iter_mut().skip(block.line - 1).take(length).for_each(|flag| *flag = true);
     }
 
-    let mut stray = Vec::new();
+    let mut stray = stray_solutions(&blocks);
     let mut is_in_comment = false;
     for (index, line) in lines.iter().enumerate().filter(|(index, _)| !is_code[*index]) {
         is_in_comment |= line.starts_with("<!--");
@@ -127,6 +129,25 @@ pub fn stray_fences(page: &str) -> Vec<Mistake> {
             stray.push(Mistake::new(index + 1, message));
         }
         is_in_comment &= !line.contains("-->");
+    }
+    stray
+}
+
+/// A mistake for each `timeline solution` that follows no `timeline machines` block.
+#[must_use]
+pub fn stray_solutions<'a>(blocks: impl IntoIterator<Item = &'a CodeBlock>) -> Vec<Mistake> {
+    let mut stray = Vec::new();
+    let mut follows_machines = false;
+    for code in blocks.into_iter().filter(|code| BlockKind::of(&code.fence, &code.text).is_some()) {
+        if !code.is_solution() {
+            follows_machines = code.is_figure_with("machines");
+        } else if !follows_machines {
+            let message = bilingual!(
+                zh: "这段解法不属于任何任务：请把它放在`timeline machines`代码块的后面，或者放进测验的题目里",
+                en: "this solution belongs to no task: put it below a `timeline machines` block, or into a quiz's question",
+            );
+            stray.push(Mistake::new(code.line, message));
+        }
     }
     stray
 }

@@ -12,4 +12,4 @@ pub use crate::markdown::fence::{Fence, Word, is_closed};
 pub use block::Block;
 pub use code_block::CodeBlock;
 pub use kind::{BlockKind, QUIZ, TIMELINE};
-pub use layout::{code_blocks, stray_fences, too_many_blocks};
+pub use layout::{code_blocks, stray_fences, stray_solutions, too_many_blocks};

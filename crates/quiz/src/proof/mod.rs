@@ -7,6 +7,7 @@ mod picture;
 mod promise;
 mod prover;
 pub(crate) mod run;
+mod task;
 mod text;
 mod trial;
 mod verdict;

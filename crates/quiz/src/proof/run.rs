@@ -49,7 +49,6 @@ impl Prover<'_> {
         start: &str,
         solution: &str,
     ) -> Result<(Change, Vec<ExerciseFlaw>), ExerciseFlaw> {
-        let in_start = |message| ExerciseFlaw::Start(Flaw::unreadable(Spot::Whole, message));
         let (story, goal) = split_goal(start);
         let of_story = self.check_timeline(&story).map_err(ExerciseFlaw::Start)?;
         let whole_start = Document::parse(start);
@@ -57,10 +56,7 @@ impl Prover<'_> {
         // A goal with a warning, such as a misspelt row, may be missed for the wrong reason.
         let of_start = of_story.or_else(|| first_warning(&whole_start));
         if goal.is_empty() {
-            return Err(in_start(bilingual!(
-                zh: "这道题没有目标：请在这条时间线里写上它还做不到的`expect`行，例如`expect acknowledged-write-lost violated`",
-                en: "this exercise has no goal: add `expect` lines that this timeline doesn't meet yet, such as `expect acknowledged-write-lost violated`",
-            )));
+            return Err(no_goal());
         }
         let of_solution = self.check_timeline(solution).map_err(ExerciseFlaw::Solution)?;
         let slip = of_start.map(ExerciseFlaw::Start).or(of_solution.map(ExerciseFlaw::Solution));
@@ -128,7 +124,7 @@ fn what_happens(timeline: &str, expects: &str, lang: Lang) -> String {
 }
 
 /// A timeline with empty lines in place of its `expect` lines, and those lines.
-fn split_goal(text: &str) -> (String, String) {
+pub(super) fn split_goal(text: &str) -> (String, String) {
     let expects = parse(text).timeline.expects;
     let mut story = String::new();
     let mut goal = String::new();
@@ -143,7 +139,17 @@ fn split_goal(text: &str) -> (String, String) {
     (story, goal)
 }
 
-fn explained(flaw: SolutionFlaw, change: &Change) -> ExerciseFlaw {
+pub(super) fn no_goal() -> ExerciseFlaw {
+    ExerciseFlaw::Start(Flaw::unreadable(
+        Spot::Whole,
+        bilingual!(
+            zh: "这道题没有目标：请在这条时间线里写上它还做不到的`expect`行，例如`expect acknowledged-write-lost violated`",
+            en: "this exercise has no goal: add `expect` lines that this timeline doesn't meet yet, such as `expect acknowledged-write-lost violated`",
+        ),
+    ))
+}
+
+pub(super) fn explained(flaw: SolutionFlaw, change: &Change) -> ExerciseFlaw {
     match flaw {
         SolutionFlaw::ThereAlready => ExerciseFlaw::Start(Flaw::refuted(bilingual!(
             zh: "这条时间线已经达到了目标，读者无事可做：请改时间线，或者改`expect`行",
@@ -196,7 +202,9 @@ pub fn sentence_of_exercise(change: &Change) -> Words {
     } else {
         bilingual!(zh: "在它的那次运行里", en: "in its run")
     };
-    let Words { zh, en } = if change.controls.is_empty() {
+    let Words { zh, en } = if change.has_machines {
+        bilingual!(zh: "读者扮演worker，也可以手写。", en: "Readers are the workers, or type.")
+    } else if change.controls.is_empty() {
         bilingual!(
             zh: "读者只能手写，因为解法改的不只是一个时间或一个存储的条件。",
             en: "Readers have to type, since the solution changes more than one time, or one store's rule.",

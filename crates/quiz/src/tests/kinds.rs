@@ -294,3 +294,36 @@ fn a_formula_gets_a_warning_and_a_price_does_not() {
     let typed = read(&format!("Is $a*b*c$ so?\n\n{CHOICE}")).expect("no mistakes");
     assert_eq!(typed.questions[0].question.stem, "Is $a*b*c$ so? Who?");
 }
+
+fn task(start: &str, goal: &str, solution: &str) -> String {
+    exercise(start, goal, solution).replacen("```timeline", "```timeline machines", 1)
+}
+
+#[test]
+fn a_task_on_the_machines_takes_any_steps_but_no_other_machines() {
+    let board = "lock L  lease 10s\nstore S  accepts any\n";
+    let task = change(&task(board, "expect acknowledged-write-lost violated", LATE));
+    let passes = |text: &str| task.grade(text).is_pass();
+    assert!(task.has_machines && passes(LATE) && !passes(board));
+    assert!(passes(&format!(
+        "{board}0s B acquire\n11s C acquire\n12s C write \"c\"\n13s B write \"b\""
+    )));
+    assert!(!passes(&LATE.replace("lease 10s", "lease 5s")));
+}
+
+#[test]
+fn a_task_needs_a_solution_and_some_steps() {
+    let fenced = LATE.replace("any", "token >= seen");
+    assert_mistake(&task(LATE, NOTHING_LOST, &fenced), "machines", "without any steps");
+    assert_mistake(
+        &task("lock L\nstore S\nclient A\n", "expect A rejected", LATE),
+        "solution",
+        "doesn't count",
+    );
+    assert_mistake(&format!("Do it.\n\n```timeline machines\n{LATE}```"), "Do it", "no solution");
+    assert_mistake(
+        &format!("{CHOICE}\n```timeline machines\n{LATE}```"),
+        "machines",
+        "only an exercise",
+    );
+}

@@ -101,7 +101,7 @@ struct ScriptBlock {
 
 impl ScriptBlock {
     fn read(code: CodeBlock, taken_ids: &[String]) -> Option<Self> {
-        let Block { kind, attributes, mistakes, warnings } = Block::read(&code, taken_ids)?;
+        let Block { kind, attributes, mistakes, warnings, .. } = Block::read(&code, taken_ids)?;
         Some(Self {
             language: kind.language(),
             text: code.text,

@@ -1,6 +1,6 @@
 // Turns a page's plain code blocks into elements, for generators that have no plugin.
 
-import { type Block, TAGS } from "../block";
+import { type Block, nextSolution, TAGS } from "../block";
 import { loadModule, type Module } from "../module";
 import { takenIds } from "../pasted";
 
@@ -17,11 +17,18 @@ export async function startCodeBlocks(root?: ParentNode): Promise<HTMLElement[]>
   const module = await loadModule().catch(() => undefined);
 
   const place = root ?? document;
-  const elements = [];
+  const elements: HTMLElement[] = [];
   for (const marked of place.querySelectorAll<HTMLElement>(MARKED)) {
     // An outer element may have been replaced already.
     const element = place.contains(marked) ? elementFor(marked, module) : undefined;
     if (!element) continue;
+    const owner = elements.at(-1);
+    if (element.hasAttribute("solution") && owner?.hasAttribute("machines")) {
+      // The owner starts only after this loop, since it waits for its module.
+      owner.setAttribute(nextSolution(owner.getAttributeNames()), element.getAttribute("text") ?? "");
+      (marked.closest("pre") ?? marked).remove();
+      continue;
+    }
     (marked.closest("pre") ?? marked).replaceWith(element);
     elements.push(element);
   }
@@ -56,6 +63,6 @@ function infoOf(marked: HTMLElement): string | undefined {
   if (language === undefined) return Object.keys(TAGS).find((name) => marked.matches(`pre.${name}`));
   // mdBook makes a class of each word. Other generators' further classes are their own.
   if (rest.includes("=")) return language + rest.replace(/ hljs\b/, "");
-  const flags = language === "timeline" ? ["editable", "machines"] : [];
+  const flags = language === "timeline" ? ["editable", "machines", "solution"] : [];
   return [language, ...flags.filter((flag) => marked.classList.contains(flag))].join(" ");
 }

@@ -7,5 +7,4 @@ pub mod figure;
 pub mod interview;
 pub mod lab;
 pub mod level;
-pub mod machines;
 pub mod quiz;

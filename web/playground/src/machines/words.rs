@@ -62,6 +62,8 @@ fencelab_lesson::texts! {
         tasks = { zh: "任务", en: "Tasks" },
         task_done = { zh: "✓ 做到了。", en: "✓ Done. " },
         all_done = { zh: "✓ 全部完成。", en: "✓ All done. " },
+        go_on = { zh: "现在可以随便试，编一个自己的故事。", en: "Now try a story of your own." },
+        met_already = { zh: "现在的步骤本来就是这样，不算。请重新开始，再做一遍。", en: "These steps did that already. Start over, and get there again." },
     }
 
     pub fn held_by(worker: &str) = { zh: "{worker}持有", en: "held by {worker}" },
@@ -100,6 +102,10 @@ fencelab_lesson::texts! {
     pub fn let_in_by_fence(store: &str, worker: &str, token: &str) = {
         zh: "{worker}没有锁，但{store}没见过比{token}更大的令牌，所以接受了。",
         en: "{worker} doesn't hold the lock, but {store} accepts token {token}: it has seen no higher one.",
+    },
+    pub fn needs_rule(now: &str, needed: &str) = {
+        zh: "选了“{now}”，这个任务就完成不了。请改选“{needed}”。",
+        en: "This task can't be done with “{now}”. Choose “{needed}”.",
     },
     pub fn task_state(number: usize, count: usize) = { zh: "任务{number}/{count}", en: "Task {number} of {count}" },
 }

@@ -1,11 +1,14 @@
 //! What an author chooses for a figure: `[figures.NAME]` in `lesson.toml`, for the timeline with this name, or a code block.
 
+mod tasks;
+
 use crate::{content::memo::Memo, problem::Problem};
 use fencelab::{timeline::parse, wording::Lang};
-use fencelab_diagram::controls::{FigureOptions, Setup, Task, TaskGoal, missing_name, planned};
+use fencelab_diagram::controls::{FigureOptions, Setup, missing_name, planned};
 use fencelab_lesson::{Words, bilingual, has_name};
 use serde::Deserialize;
 use std::collections::BTreeMap;
+use tasks::FigureTask;
 
 /// The choices, as written. What is left out is found from the timeline.
 #[derive(Clone, Default, Deserialize)]
@@ -48,17 +51,6 @@ pub struct BlockFigure {
     pub setup: Setup,
     /// The file and line of its fence.
     pub place: String,
-}
-
-/// An entry of `[[figures.NAME.tasks]]`: a [`Task`] in both languages.
-#[derive(Clone, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct FigureTask {
-    goal: TaskGoal,
-    worker: Option<String>,
-    say: Words,
-    hint: Words,
-    finding: Option<Words>,
 }
 
 /// An entry of `[figures.NAME.outcomes]`.
@@ -147,17 +139,11 @@ impl Figure {
             names: self.names.iter().map(|(name, own)| (name.clone(), in_lang(own))).collect(),
         };
         let sentences = self.outcomes.iter().map(|(word, own)| (word.clone(), in_lang(&own.text)));
-        let tasks = self.tasks.iter().map(|task| Task {
-            goal: task.goal,
-            worker: task.worker.clone(),
-            say: in_lang(&task.say),
-            hint: in_lang(&task.hint),
-            finding: task.finding.as_ref().map(in_lang).unwrap_or_default(),
-        });
         Ok(Setup {
             sentences: sentences.collect(),
             has_machines: !self.tasks.is_empty(),
-            tasks: tasks.collect(),
+            tasks: tasks::read(&self.tasks, text, lang)?,
+            starts_empty: !self.tasks.is_empty(),
             ..options.setup(text)?
         })
     }
@@ -171,11 +157,7 @@ impl Figure {
     pub fn words(&self) -> impl Iterator<Item = &Words> {
         let own = self.say.iter().chain(&self.ask).chain(&self.fix).chain(self.names.values());
         let own = own.chain(self.outcomes.values().map(|sentence| &sentence.text));
-        let own = own.chain(
-            self.tasks
-                .iter()
-                .flat_map(|task| [&task.say, &task.hint].into_iter().chain(&task.finding)),
-        );
+        let own = own.chain(self.tasks.iter().flat_map(FigureTask::words));
         own.chain(self.embed.iter().flat_map(|embed| embed.say.iter().chain(&embed.ask)))
     }
 }

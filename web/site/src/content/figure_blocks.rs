@@ -16,7 +16,7 @@ use fencelab_diagram::{
     story::Story,
 };
 use fencelab_lesson::{Words, bilingual};
-use fencelab_quiz::page::{Block, CodeBlock};
+use fencelab_quiz::page::{Block, CodeBlock, stray_solutions};
 use std::{
     collections::{BTreeMap, BTreeSet},
     ops::Range,
@@ -53,19 +53,26 @@ fn of_language(lesson: &mut Lesson, lang: Lang) -> Result<BTreeMap<String, Block
     let mut names = BTreeMap::new();
     let mut mistakes = Vec::new();
     let mut taken = names_of_other_parts(lesson);
+    for stray in stray_solutions(sources.iter().map(|source| &source.code)) {
+        lesson.prose_mut(lang).report(stray.line, stays_code(Problem::new(stray.message)));
+    }
     // A block that stays code keeps its number, so that a typo in one block gives no other a new address.
-    for (number, source) in (1..).zip(sources) {
+    for (number, source) in (1..).zip(&sources).filter(|(_, source)| !source.code.is_solution()) {
         let line = source.code.line;
-        if let Some(warning) = wrong_place(&source, &covered) {
+        if let Some(warning) = wrong_place(source, &covered) {
             lesson.prose_mut(lang).report(line, warning);
             continue;
         }
         let Some(block) = Block::read(&source.code, &[]) else { continue };
+        let later = || sources[number..].iter().map(|source| &source.code);
+        let has_machines = block.attribute("machines").is_some();
+        let block = if has_machines { block.with_solutions(later()) } else { block };
         let name = block.attribute("id").unwrap_or_else(|| format!("figure-{number}"));
         match figure(&source.code, &block, &name, &taken, lesson.prose(lang)) {
             Ok(figure) => {
                 report_warnings(&source.code, &block, &figure.setup, lesson.prose_mut(lang));
-                names.insert(line, name.clone());
+                names.insert(line, Some(name.clone()));
+                names.extend(later().take(block.solutions.len()).map(|code| (code.line, None)));
                 taken.insert(name.clone());
                 figures.insert(name, figure);
             }
@@ -134,7 +141,7 @@ fn figure(
 fn setup(text: &str, block: &Block) -> Result<Setup, Problem> {
     // Finding the controls runs the timeline hundreds of times, and `serve` reads every lesson again after each change.
     static SETUPS: Memo<Result<Setup, Problem>> = Memo::new();
-    SETUPS.get(&(text, &block.attributes), || {
+    SETUPS.get(&(text, &block.attributes, &block.solutions), || {
         // The language only words the mistakes.
         let in_lang = |lang| element_setup(text, &|name| block.attribute(name), lang);
         let first_mistake = |lang| {

@@ -163,3 +163,19 @@ fn toml_has_checkboxes_whose_marks_are_executed() {
     let found = problems_of(with_marks("", marked));
     assert_eq!(found.matches("the run doesn't agree").count(), 2, "{found}");
 }
+
+#[test]
+fn a_task_in_the_prose_hides_its_solution_and_has_it_checked() {
+    let task = include_str!("../../../../tests/cases/exercises/machines-task.right.md");
+    let with_write_at = |time: &str| {
+        let scene = task.lines().skip(3).take(3).collect::<Vec<_>>().join("\n");
+        format!("{task}\n\n```timeline solution\n{scene}\n{time} \"Client 1\" write \"x\"\n```\n")
+    };
+    let site = built(&lesson("block-task", &[&with_write_at("11s")]));
+    let html = &site["en/01-first/index.html"];
+    assert!(html.contains("fl-tasks") && html.contains("Client 1 gets the lock"), "{html}");
+    assert!(!html.contains("language-timeline") && !html.contains("gets Lock service"), "{html}");
+
+    let found = problems_of(lesson("block-wrong-task", &[&with_write_at("5s")]));
+    assert!(found.contains("the solution of task 1 doesn't count"), "{found}");
+}

@@ -42,6 +42,9 @@ pub struct Change<Text = Words> {
     pub smallest: Text,
     /// What the reader can drag and choose.
     pub controls: Controls<Text>,
+    /// Whether it's a task on the three machines, where the reader makes up the steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_machines: bool,
 }
 
 impl Change {
@@ -71,6 +74,7 @@ impl<Text> Change<Text> {
         Change {
             controls: Controls { versions: versions.collect(), closed: *closed, end: *end },
             kind: self.kind,
+            has_machines: self.has_machines,
             timeline: self.timeline.clone(),
             names: map_names(&self.names, convert),
             goal: self.goal.clone(),

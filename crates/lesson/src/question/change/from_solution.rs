@@ -46,6 +46,22 @@ impl Change {
         (change, flaw)
     }
 
+    /// Like [`Self::from_solution`], for a task on the three machines. Those are its only controls.
+    #[must_use]
+    pub fn task(start: &str, goal: &str, solution: &str) -> (Self, Option<SolutionFlaw>) {
+        let is_to_break = Start::with_goal(start, goal, ANSWER_STATES_MAX).is_to_break();
+        let change = Self {
+            kind: if is_to_break { ChangeKind::Break } else { ChangeKind::Fix },
+            timeline: start.to_owned(),
+            goal: goal.to_owned(),
+            solution: solution.to_owned(),
+            has_machines: true,
+            ..Self::default()
+        };
+        let flaw = change.solution_flaw();
+        (change, flaw)
+    }
+
     /// Whether the goal is about every order, and not only about one run.
     #[must_use]
     pub fn is_about_every_order(&self) -> bool {

@@ -32,6 +32,7 @@ impl<Text> Change<Text> {
         let mut start = Start::with_goal(&self.timeline, &self.goal, states_max);
         start.solutions.push(Document::of_timeline(&self.solution));
         let list = match self.kind {
+            _ if self.has_machines => rules::TASK,
             _ if self.controls.closed && !is_offered => rules::NOT_OFFERED,
             _ if start.is_to_break() => rules::BREAK,
             ChangeKind::Break => rules::BREAK,

@@ -38,7 +38,8 @@ impl Prose {
     }
 
     /// Replaces code blocks by `{{timeline NAME}}`. `names` has the name of each, by the line that it begins in.
-    pub fn show_as_figures(&mut self, mut names: BTreeMap<usize, String>) {
+    /// A block without a name is a task's solution, and is left out.
+    pub fn show_as_figures(&mut self, mut names: BTreeMap<usize, Option<String>>) {
         for block in take(&mut self.blocks) {
             let Block::Markdown(events) = block else {
                 self.blocks.push(block);
@@ -52,6 +53,7 @@ impl Prose {
                     before.extend_from_slice(part);
                     continue;
                 };
+                let Some(argument) = argument else { continue };
                 if !before.is_empty() {
                     self.blocks.push(Block::Markdown(take(&mut before)));
                 }

@@ -11,9 +11,12 @@ use super::{
     props::QuestionProps,
     stage::{Editable, goals, use_stage},
 };
-use crate::ui::{
-    list::each, note::unsaved_warning, share::use_changes, spans::with_code,
-    translatable::translatable,
+use crate::{
+    board::AnswerBoard,
+    ui::{
+        list::each, note::unsaved_warning, share::use_changes, spans::with_code,
+        translatable::translatable,
+    },
 };
 use fencelab_lesson::question::Change;
 use state::{Act, ExerciseState};
@@ -72,7 +75,13 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
     translatable(html! {
         <div class="fl-change" ref={root} data-key={draft.key}>
             <div class="fl-aim"><strong>{ words.goal }</strong>{ goals(&pictured_goals) }</div>
-            { stage }
+            if change.has_machines {
+                <AnswerBoard {lang} id={props.stem_id()} is_still={props.quiz.is_still} change={change.clone()}
+                    text={text.to_owned()} on_text={act.reform(Act::Type)} />
+                <div class={hidden(pictured.is_none())}>{ stage }</div>
+            } else {
+                { stage }
+            }
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>

@@ -3,7 +3,7 @@
 use super::state::ExerciseState;
 use crate::islands::quiz::kinds::words::{mistake_at, words};
 use fencelab::wording::Lang;
-use fencelab_diagram::words::to_drag;
+use fencelab_diagram::words::{to_drag, words as diagram_words};
 use fencelab_lesson::judge::{Grade, Reason};
 
 /// Why the exercise isn't solved or, if nothing is done yet, what to do: a bold part, and the rest.
@@ -16,6 +16,9 @@ pub fn unsolved(state: &ExerciseState, grade: &Grade, lang: Lang) -> [String; 2]
     let outcome = state.outcome(lang);
     if let Some((handle, _)) = state.handle().filter(|_| state.is_untouched()) {
         return [to_drag(handle, state.story.timeline(), lang), outcome];
+    }
+    if !state.is_changed() && state.change.has_machines {
+        return [words.not_yet.to_owned(), diagram_words(lang).be_the_workers.to_owned()];
     }
     if !state.is_changed() {
         let has_controls = !state.change.controls.is_empty();

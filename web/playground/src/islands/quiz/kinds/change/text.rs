@@ -24,7 +24,7 @@ pub fn view(
     });
     let rows = (change.timeline.lines().count() + 2).to_string();
     html! {
-        <details class="fl-typed" open={quiz.shows_text || change.controls.is_empty()}>
+        <details class="fl-typed" open={quiz.shows_text || (change.controls.is_empty() && !change.has_machines)}>
             <summary>{ props.words().as_text }</summary>
             <pre translate="no">{ change.timeline.trim_end() }</pre>
             if !quiz.is_still {
@@ -32,10 +32,10 @@ pub fn view(
                 <textarea aria-label={words(quiz.lang).text} aria-invalid={(!state.parsed.is_readable()).then_some("true")} {rows}
                     wrap="off" spellcheck="false" autocapitalize="off" translate="no"
                     defaultvalue={change.timeline.clone()} value={state.text().to_owned()} {oninput} />
-                <div>{ (!is_solved).then(|| suggestions(props, state, act)).flatten() }</div>
+                <div>{ (!is_solved && !change.has_machines).then(|| suggestions(props, state, act)).flatten() }</div>
                 { quiz.host.link_button(state.text()) }
             }
-            <div>{ needs_hint.then(|| hint(props, change.hint())) }</div>
+            <div>{ (needs_hint && !change.has_machines).then(|| hint(props, change.hint())) }</div>
         </details>
     }
 }

@@ -1,8 +1,14 @@
 //! The three machines in a lesson, or in somebody's own page: the reader is the workers, and may have tasks.
 
+mod answer;
 mod picture;
+mod progress;
 mod state;
 mod tasks;
+#[cfg(test)]
+mod tests;
+
+pub use answer::AnswerBoard;
 
 use crate::{
     figures::FigureProps,
@@ -20,15 +26,12 @@ pub fn MachinesIsland(props: &FigureProps) -> Html {
     let state = use_reducer(|| State::new(props));
     let dispatcher = state.dispatcher();
     let dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
-    let on_request =
-        use_callback(dispatch.clone(), |request, dispatch| dispatch.emit(Action::Request(request)));
     let root = use_node_ref();
     use_changes(&root, state.typed.text(), state.story.headline.as_text(), false);
     let picture = picture::use_picture(props, &state);
 
     let lang = props.lang;
     let title = state.typed.figure().title.as_deref().map(visible);
-    let obstacle = state.broken_text.as_ref().map(|_| words(lang).repair_text);
     let editor = state.is_editor_open.then(|| {
         text_area(
             state.text(),
@@ -43,10 +46,12 @@ pub fn MachinesIsland(props: &FigureProps) -> Html {
             { tasks::view(props, &state, &dispatch) }
             <div class="fl-by-hand-parts">
                 <div>
-                    <Machines {lang} id={format!("fl-{}-{}", props.lesson, props.name)} shown={state.shown()}
-                        setup={props.setup.clone()} obstacle={obstacle.map(AttrValue::from)}
-                        on_request={(!props.still).then_some(on_request)} />
-                    { foot(props, &state, &dispatch) }
+                    { machines(props, &state, &dispatch) }
+                    <div class="fl-foot">
+                        { step_buttons(props, &state, &dispatch) }
+                        <button type="button" name="text" aria-expanded={state.is_editor_open.to_string()} disabled={props.still}
+                            onclick={dispatch.reform(|_| Action::ToggleEditor)}>{ words(lang).edit_text }</button>
+                    </div>
                 </div>
                 <div>
                     <div>{ editor }</div>
@@ -57,7 +62,16 @@ pub fn MachinesIsland(props: &FigureProps) -> Html {
     })
 }
 
-fn foot(props: &FigureProps, state: &State, dispatch: &Callback<Action>) -> Html {
+fn machines(props: &FigureProps, state: &State, dispatch: &Callback<Action>) -> Html {
+    let obstacle = state.broken_text.as_ref().map(|_| words(props.lang).repair_text);
+    html! {
+        <Machines lang={props.lang} id={format!("fl-{}-{}", props.lesson, props.name)} shown={state.shown()}
+            setup={props.setup.clone()} obstacle={obstacle.map(AttrValue::from)}
+            on_request={(!props.still).then(|| dispatch.reform(Action::Request))} />
+    }
+}
+
+fn step_buttons(props: &FigureProps, state: &State, dispatch: &Callback<Action>) -> Html {
     let words = words(props.lang);
     // As in the boxes, a button that can't be used keeps the keyboard's focus.
     let button = |name: &'static str,
@@ -70,11 +84,9 @@ fn foot(props: &FigureProps, state: &State, dispatch: &Callback<Action>) -> Html
     let start_over =
         if state.is_at_start() && state.has_steps() { words.clear } else { words.start_over };
     html! {
-        <div class="fl-foot">
+        <>
             { button("undo", words.undo, state.can_undo(), || Action::Undo) }
             { button("start-over", start_over, state.has_steps() || !state.is_at_start(), || Action::StartOver) }
-            <button type="button" name="text" aria-expanded={state.is_editor_open.to_string()} disabled={props.still}
-                onclick={dispatch.reform(|_| Action::ToggleEditor)}>{ words.edit_text }</button>
-        </div>
+        </>
     }
 }

@@ -1,11 +1,12 @@
 //! The story that a reader tells with the three machines, and each action that changes it.
 
+use super::progress::Progress;
 use crate::{
     figures::FigureProps,
     machines::{MachinesRequest, ShownStory, Version},
 };
 use fencelab::{
-    edit::taps::{Position, without_steps},
+    edit::taps::{Position, without_expects, without_steps},
     time::Ms,
     timeline::{Parsed, parse_as_typed, set_policy},
 };
@@ -16,7 +17,7 @@ use yew::Reducible;
 #[derive(Clone)]
 pub(super) struct State {
     setup: Rc<Setup>,
-    /// The page's text.
+    /// The story whose values the workers write.
     original: Rc<Parsed>,
     /// What the reader starts from.
     first_text: Rc<str>,
@@ -27,10 +28,7 @@ pub(super) struct State {
     /// The text, with its own names.
     pub typed: Rc<Parsed>,
     pub story: Rc<Story>,
-    /// By task: whether some run has met it.
-    pub done_tasks: Vec<bool>,
-    /// Whether the last change has met a task.
-    pub has_just_met_task: bool,
+    pub progress: Progress,
     pub shows_hint: bool,
     pub is_editor_open: bool,
     /// What the reader has typed, while that has an error. The machines keep the last text that had none.
@@ -49,22 +47,33 @@ pub(super) enum Action {
 }
 
 impl State {
+    /// A board whose workers write what they write in this story.
+    pub fn with_values_of(self, story: &str) -> Self {
+        Self { original: Rc::new(parse_as_typed(story)), ..self }
+    }
+
     pub fn new(props: &FigureProps) -> Self {
         let setup = props.setup.clone();
-        let original = Rc::new(parse_as_typed(&props.text));
-        let first_text =
-            if setup.tasks.is_empty() { props.text.clone() } else { without_steps(&original) };
+        let given = parse_as_typed(&props.text);
+        let first_text = if setup.starts_empty {
+            without_steps(&given)
+        } else if setup.tasks.is_empty() {
+            props.text.clone()
+        } else {
+            without_expects(&given)
+        };
+        let solution = setup.tasks.first().and_then(|task| task.solution.as_deref());
+        let original = Rc::new(solution.map_or(given, parse_as_typed));
         let text = props.now.as_deref().unwrap_or(&first_text);
         Self {
             version: Version::of(text),
+            progress: Progress::begin(&setup.tasks, 0, text),
             typed: Rc::new(parse_as_typed(text)),
             story: Rc::new(Story::with_names(text, &setup.names)),
             first_text: first_text.into(),
             original,
             earlier_versions: Vec::new(),
             is_typing: false,
-            done_tasks: vec![false; setup.tasks.len()],
-            has_just_met_task: false,
             shows_hint: false,
             is_editor_open: false,
             broken_text: None,
@@ -123,7 +132,7 @@ impl State {
     fn start_over(&mut self) {
         if self.is_at_start() {
             self.change(&without_steps(&self.typed), Ms::ZERO);
-        } else if self.setup.tasks.is_empty() || self.broken_text.is_some() {
+        } else if self.progress.done == 0 || self.broken_text.is_some() {
             self.change(&self.first_text.clone(), Ms::ZERO);
         } else {
             // A later task builds on the rule that an earlier one has asked for.
@@ -153,15 +162,6 @@ impl State {
         self.story = Rc::new(Story::with_names(&version.text, &self.setup.names));
         self.version = version;
         self.broken_text = None;
-
-        self.has_just_met_task = false;
-        for (task, is_done) in self.setup.tasks.iter().zip(&mut self.done_tasks) {
-            if !*is_done && task.is_met(&self.typed.timeline, &self.story.run) {
-                *is_done = true;
-                self.has_just_met_task = true;
-                self.shows_hint = false;
-            }
-        }
     }
 }
 
@@ -171,6 +171,8 @@ impl Reducible for State {
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut next = Rc::unwrap_or_clone(self);
         let was_typing = std::mem::take(&mut next.is_typing);
+        let is_attempt = matches!(action, Action::Request(_) | Action::Type(_));
+        let story_before = next.story.clone();
         match action {
             // A quick second tap may come before its button has been drawn as not allowed.
             Action::Request(request) => next.request(request).unwrap_or_default(),
@@ -183,6 +185,11 @@ impl Reducible for State {
             Action::ToggleHint => next.shows_hint = !next.shows_hint,
             Action::ToggleEditor => next.is_editor_open = !next.is_editor_open,
             Action::Type(text) => next.type_text(text, was_typing),
+        }
+        if !Rc::ptr_eq(&story_before, &next.story) {
+            let done_before = next.progress.done;
+            next.progress.follow(&next.setup.tasks, &next.version.text, is_attempt);
+            next.shows_hint &= next.progress.done == done_before;
         }
         Rc::new(next)
     }
