@@ -60,3 +60,26 @@ test("a task on the machines is scored, and comes back with its steps", async ({
   await expect(again.locator(".fl-machine-store")).toContainText("late");
   await expect(again.locator(".fl-so-far")).toHaveAttribute("data-right");
 });
+
+test("a typed exercise offers its statements, and shows the order that fails", async ({ page, lms }, testInfo) => {
+  test.slow();
+  const lessons = testInfo.outputPath("lessons");
+  const exercise = new URL("../../tests/cases/exercises/compare-and-set.right.md", import.meta.url);
+  mkdirSync(join(lessons, "01-first"), { recursive: true });
+  writeFileSync(join(lessons, "01-first/en.md"), `# Week 7\n\n${readFileSync(exercise, "utf8")}`);
+  execFileSync(command, ["build", lessons]);
+  lms.files = unzipSync(readFileSync(join(lessons, "site/en/scorm/01-first.zip")));
+
+  const question = (await lms.launch(page)).locator('[data-item="01-first-q1"]');
+  const offer = (name: string) => question.getByRole("button", { name });
+  await offer("B read fenced").press("Enter");
+  await expect(question.getByRole("textbox")).toBeFocused();
+  await expect(question.locator(".fl-so-far")).toContainText("another order may still lead to");
+  await expect(offer("The order that fails")).toHaveAttribute("aria-pressed", "true");
+  const failing = await question.locator(".fl-figure").innerHTML();
+  await offer("Your order").click();
+  await expect.poll(() => question.locator(".fl-figure").innerHTML()).not.toBe(failing);
+
+  await offer("A read fenced").click();
+  await expect.poll(() => lms.records["ada"]?.["cmi.core.score.raw"]).toBe("100");
+});

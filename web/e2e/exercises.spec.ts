@@ -86,7 +86,7 @@ test("a fix that only works in this order doesn't count, chosen or typed", async
   const asked = await question(page, "/en/embed/02-timeline/right-at-every-moment/", "right-at-every-moment");
   const [text, result] = [asked.getByRole("textbox"), asked.locator(".fl-so-far")];
   await asked.getByRole("button", { name: "B waits" }).press("Enter");
-  await expect(result).toContainText("doesn't count. If A's write comes a little later");
+  await expect(result).toContainText("Not enough. If A's write comes a little later");
   await asked.locator("summary").click();
   await asked.getByRole("button", { name: "Reset" }).click();
   await text.fill(`${await text.inputValue()}12s  A crash 5s`);

@@ -201,6 +201,17 @@ fn other_times_are_no_repair_even_if_the_goal_is_about_one_run() {
     );
     assert_grades(&exercise, &[(&[("12s A", "5s A")], "across the end of the lease")]);
 
+    let slow_gateway = [
+        ("any\n", "any\nstore G forwards to S gap 9s\n"),
+        ("\"bob\"", "\"bob\" to G"),
+        ("\"ann\"", "\"ann\" to S"),
+    ];
+    let fast_clock = [("any\n", "token > seen\nclient A rate 200%\n")];
+    assert_grades(
+        &Both::of(&ACCIDENTS[1]),
+        &[(&slow_gateway, "moved against each other"), (&fast_clock, "clock of A")],
+    );
+
     let counted =
         Both::new(STALE_READ, "expect S = \"2\"", &changed(STALE_READ, ACCIDENTS[3].fixes[4]));
     assert_grades(&counted, &[(&[("12s B read", "14s B read")], "moved against each other")]);
@@ -261,4 +272,49 @@ fn a_typed_exercise_can_be_solved_by_tapping_its_suggestions() {
             once.iter().chain(&twice).filter(|text| exercise.grade(text).is_pass()).count();
         assert!(passes > 0 && passes < once.len() + twice.len(), "{}", accident.start);
     }
+}
+
+#[test]
+fn a_task_is_not_solved_by_ignoring_the_lock_or_switching_the_check_off() {
+    let board = "lock L lease 10s\nstore S accepts token >= seen\n";
+    let late = format!("{board}0s A acquire\n11s A write \"a\"\n");
+    let task = Exercise::task(board, "expect non-holder-write-accepted violated", Some(&late));
+    let said = |text: &str| task.grade(&Document::parse(text)).message(Lang::En);
+
+    assert!(said(&late).contains(PASS));
+    assert!(said(&late.replace("11s A", "1s A release\n2s A")).contains("without the lock"));
+    assert!(said(&late.replace("token >= seen", "any")).contains("has to stay"));
+    assert!(said(&late.replace("\"a\"", "\"a\" with token 9")).contains("forges a token"));
+}
+
+#[test]
+fn a_task_as_a_file_takes_any_steps_but_no_write_after_a_crash() {
+    let board = "lock L lease 10s\nstore S\n";
+    let task = file_exercise(&format!("{board}expect acknowledged-write-lost violated\n"));
+    let said = |stop: &str| {
+        let steps = format!(
+            "0s A acquire\n1s A {stop}\n11s B acquire\n12s B write \"b\"\n13s A write \"a\"\n"
+        );
+        task.grade(&Document::parse(&format!("{board}{steps}"))).message(Lang::En)
+    };
+    assert!(said("pause 12s").contains(PASS) && said("crash 10s keeps token").contains(PASS));
+    assert!(said("crash 10s").contains("A writes without the lock"));
+}
+
+#[test]
+fn a_guard_that_only_fits_this_story_is_no_repair() {
+    let shared_key = [("any", "key once"), ("-1", "-1 key \"k\"")];
+    let first_writer_stays = [("any", "token = holder")];
+    assert_grades(
+        &Both::of(&ACCIDENTS[4]),
+        &[(&shared_key, "share the key"), (&first_writer_stays, "lock holder rejected")],
+    );
+
+    let wallet = "store S = 50 accepts any\n0s A write -20 reply lost\n2s A retry\n";
+    let keyed = changed(wallet, &[("any", "key once"), ("-20", "-20 key \"k\"")]);
+    let exercise = Both::new(wallet, "expect effect-doubled holds", &keyed);
+    assert_grades(&exercise, &[(&[("-20", "-20 min 30")], "isn't part of the story")]);
+
+    let early = [("any", "token >= seen"), ("11s B", "5s B mint\n5s B raise\n11s B")];
+    assert_grades(&Both::of(&ACCIDENTS[2]), &[(&early, "`B mint` comes before")]);
 }

@@ -133,3 +133,11 @@ kinds.md:34: proof of the key: the start misses the goal, and the solution meets
 ";
     assert_eq!((status, out + &err), (Some(0), expected.to_owned()));
 }
+
+#[test]
+fn a_goal_about_one_run_is_told_the_line_that_covers_every_order() {
+    let case = "lost-replies.right";
+    let one_run = [("acknowledged-write-lost holds", "S = \"bob\"")];
+    assert_says(case, &one_run, 0, "add `expect acknowledged-write-lost holds`");
+    assert!(!check(case, &[]).1.contains("one run"));
+}

@@ -20,8 +20,9 @@ impl Exercise {
     /// An instructor's file, whose kind and goals say what students do.
     #[must_use]
     pub fn of_file(start: Start) -> Self {
-        let rules = match start.document {
+        let rules = match &start.document {
             Document::Program(_) => rules::PROGRAM,
+            Document::Timeline(parsed, _) if parsed.timeline.lines.is_empty() => rules::TASK,
             Document::Timeline(..) if start.is_to_break() => rules::BREAK,
             Document::Timeline(..) => rules::REPAIR,
         };

@@ -65,7 +65,7 @@ pub enum Reason {
     NameRemoved(String),
     /// This store starts with other data.
     DataChanged(String),
-    /// This client's or lock's clock was corrected.
+    /// This client's or lock's clock was changed.
     ClockChanged(String),
     /// A step isn't the exercise's.
     Step {
@@ -152,7 +152,7 @@ pub enum Departure {
     Added,
     /// It forges a token or damages a store.
     Sabotage,
-    /// It's a write that now comes before its client's `acquire`.
+    /// It now comes before its client's `acquire`.
     BeforeAcquire,
 }
 

@@ -274,6 +274,9 @@ impl Trial {
             }
         }
 
+        if locks_out(&own.run.events) && !locks_out(&self.run.events) {
+            reasons.push(Reason::NewHarm(Property::RightfulHolderRefused));
+        }
         let jobs = finished_jobs(&self.run);
         if finished_jobs(&own.run) < if is_right { jobs } else { jobs.min(1) } {
             reasons.push(Reason::JobUndone(workers.to_vec()));

@@ -33,6 +33,8 @@ pub const REPAIR: &[Rule] = &[
     Typed(trouble::adds_no_trouble),
     Typed(trouble::same_events),
     Typed(trouble::same_order),
+    Typed(unlocked::no_early_token),
+    Typed(work::no_tuned_minimum),
     Excusable(goals::keeps_goals),
     Always(goals::meets_expectations),
     Always(goals::holds_in_every_order),
@@ -70,6 +72,7 @@ pub const TASK: &[Rule] = &[
     Excusable(work::no_sabotage),
     Excusable(scene::same_declarations_in_task),
     Excusable(scene::same_start),
+    Excusable(unlocked::uses_lock),
     Always(goals::meets_expectations),
     Always(goals::holds_in_every_order),
 ];

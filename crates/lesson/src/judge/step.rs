@@ -41,8 +41,10 @@ pub enum What {
     Job(Ms, Option<String>),
     Acquire,
     Release,
-    /// A request or an option that protects the work, such as `raise` or `min 0`, in words.
+    /// A request or an option that protects the work, such as `raise` or `key`, in words.
     Guard(String),
+    /// A write's `min`.
+    Minimum(u32),
     /// A pause or a fault, in words, without the settings that may repair it.
     Trouble(String),
 }
@@ -73,7 +75,7 @@ impl Step<'_> {
         self.subject == own.subject
             && self.what == own.what
             && self.is_retry() == own.is_retry()
-            && self.delay() == own.delay()
+            && self.delays() == own.delays()
             && self.mishaps() == own.mishaps()
     }
 
@@ -107,6 +109,7 @@ impl Step<'_> {
             What::Job(..) => "work",
             What::Acquire => "acquire",
             What::Release => "release",
+            What::Minimum(_) => "min",
             What::Guard(words) | What::Trouble(words) => {
                 words.split(' ').next().unwrap_or_default()
             }
@@ -133,8 +136,14 @@ impl Step<'_> {
         matches!(self.what, What::Write(_) | What::Job(..))
     }
 
-    pub fn delay(&self) -> Option<Ms> {
-        self.travel.delay.map(|delay| delay.value)
+    /// How long its request, a copy of that and its reply are on their way.
+    pub fn delays(&self) -> [Option<Ms>; 3] {
+        let reply = if let Statement::Do(_, Action::Ask(ask)) = self.statement {
+            ask.reply_delay
+        } else {
+            None
+        };
+        [self.travel.delay, self.travel.copy, reply].map(|delay| delay.map(|delay| delay.value))
     }
 
     /// Whether its request is lost, whether its reply is, and whether a copy arrives.
@@ -189,7 +198,7 @@ pub fn steps<'t>(parsed: &'t Parsed, run: &Run, stores: &[String]) -> Vec<Step<'
         };
         all.extend(main.map(|part| step(text, part)));
         for guard in reader.guards(statement).into_iter().flatten() {
-            all.push(step(text, (What::Guard(guard), Ms::ZERO, Travel::default())));
+            all.push(step(text, (guard, Ms::ZERO, Travel::default())));
         }
         for (claim, store) in implied_writes(line) {
             let text = format!("{text} -> {}", claim.of(parsed.text()));
@@ -268,12 +277,17 @@ impl Reader<'_> {
     }
 
     /// The options of a statement that protect the work.
-    fn guards(&self, statement: &Statement) -> Vec<Option<String>> {
-        let guard = |is_there: bool, word: &str| is_there.then(|| word.to_owned());
-        let of_write = |write: &Write, asks: Option<String>| {
+    fn guards(&self, statement: &Statement) -> Vec<Option<What>> {
+        let guard = |is_there: bool, word: &str| is_there.then(|| What::Guard(word.to_owned()));
+        let of_write = |write: &Write, asks: Option<What>| {
             let key = write.key.map(|key| format!("key {}", self.timeline.cast.keys[key.index()]));
-            let min = write.min.map(|min| format!("min {min}"));
-            vec![asks, key, min, write.operation.map(|number| format!("operation {number}"))]
+            let operation = write.operation.map(|number| format!("operation {number}"));
+            vec![
+                asks,
+                key.map(What::Guard),
+                write.min.map(What::Minimum),
+                operation.map(What::Guard),
+            ]
         };
         match statement {
             Statement::Do(_, action) => match action {
@@ -295,7 +309,7 @@ impl Reader<'_> {
                 }
             },
             Statement::LockFault(_, LockFault::Restore { bump: bump @ 1.. }, _) => {
-                vec![Some(format!("bump {bump}"))]
+                vec![guard(true, &format!("bump {bump}"))]
             }
             Statement::StoreFault(_, StoreFault::Restore { raising }) => {
                 vec![guard(*raising, "raising")]
@@ -344,9 +358,9 @@ impl Reader<'_> {
     }
 
     fn time_in_gateways(&self, store: StoreId) -> Ms {
-        let delays = self
-            .passed(store)
-            .filter_map(|passed| self.timeline.stores[passed.index()].forwards?.after);
+        let specs = self.passed(store).map(|passed| &self.timeline.stores[passed.index()]);
+        let delays =
+            specs.filter_map(|spec| Some([spec.gap, spec.forwards?.after])).flatten().flatten();
         delays.fold(Ms::ZERO, |sum, delay| sum.plus(delay.value))
     }
 

@@ -7,6 +7,7 @@ use super::{
     step::{Step, What},
 };
 use fencelab::{
+    clock::Clock,
     ids::LockId,
     time::Ms,
     timeline::ast::{Action, AskKind, LockFault, Statement, StoreFault, Timeline},
@@ -64,7 +65,8 @@ fn smoother_way(given: &Step, own: Option<&Step>, answer: &Story) -> Option<Reas
         return Some(given.reason(Departure::Mishap));
     }
     // A program's search delays every message by itself.
-    let is_quicker = !answer.document.is_program() && own.and_then(Step::delay) < given.delay();
+    let is_quicker =
+        !answer.document.is_program() && own.and_then(|own| own.delays()[0]) < given.delays()[0];
     is_quicker.then(|| given.reason(Departure::Delayed))
 }
 
@@ -76,12 +78,23 @@ pub fn adds_no_trouble(case: &Case) -> Grade {
         let departures = [
             (given.is_retry() != own.is_retry(), Departure::Changed),
             (given.mishaps() != own.mishaps(), Departure::Mishap),
-            (given.delay() != own.delay(), Departure::Delayed),
+            (given.delays() != own.delays(), Departure::Delayed),
         ];
         reasons.extend(
             departures.into_iter().filter(|(is_so, _)| *is_so).map(|(_, how)| given.reason(how)),
         );
     }
+
+    // A lock's slow clock only lengthens its lease, which has a rule of its own.
+    let [given, own] = [&case.start, &case.answer].map(|story| {
+        let clients = story.timeline.cast.clients.iter().zip(&story.timeline.clients);
+        Vec::from_iter(
+            clients.filter(|(_, spec)| spec.clock != Clock::default()).map(|(name, _)| name),
+        )
+    });
+    reasons.extend(
+        own.into_iter().filter(|name| !given.contains(name)).cloned().map(Reason::ClockChanged),
+    );
 
     // A program's `wait` is the worker's own choice.
     let is_wait = |own: &Step| {

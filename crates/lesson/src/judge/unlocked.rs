@@ -2,13 +2,17 @@
 //! break it, for no good reason.
 
 use super::{
-    case::Case,
+    case::{Case, Story},
     grade::{Departure, Grade, Reason},
+    step::Step,
 };
 use fencelab::{
     Run,
     sim::{EventKind, Request},
-    timeline::Parsed,
+    timeline::{
+        Parsed,
+        ast::{Action, Statement},
+    },
 };
 use std::collections::BTreeSet;
 
@@ -31,6 +35,9 @@ pub fn sent_writes(parsed: &Parsed, run: &Run) -> Vec<Sent> {
             EventKind::Released { client, lock, .. }
             | EventKind::ReleaseDenied { client, lock, .. } => {
                 believed.retain(|held| *held != (client, lock))
+            }
+            EventKind::Crashed { client, keeps_token: false, .. } => {
+                believed.retain(|held| held.0 != client)
             }
             EventKind::WriteSent { request, .. } if !request.copy && !request.forwarded => {
                 all.push(Sent {
@@ -59,6 +66,20 @@ pub fn uses_lock(case: &Case) -> Grade {
         .map(|(given, _)| given.reason(Departure::BeforeAcquire))
         .chain(newly_unlocked(&given, &own))
         .collect()
+}
+
+/// A token from before a client's `acquire` would fence off the rightful holder.
+pub fn no_early_token(case: &Case) -> Grade {
+    let is_early = |story: &Story, step: &Step| {
+        matches!(step.statement, Statement::Do(_, Action::Mint(_)))
+            && story.acquires_before(step) == 0
+    };
+    let was_early = |own: &Step| {
+        case.start.steps.iter().any(|given| given.is_same(own) && is_early(&case.start, given))
+    };
+    let early =
+        case.answer.steps.iter().filter(|own| is_early(&case.answer, own) && !was_early(own));
+    early.map(|own| own.reason(Departure::BeforeAcquire)).collect()
 }
 
 /// Why these writes of a repair aren't under the lock, as the exercise's are.

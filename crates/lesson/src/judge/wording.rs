@@ -159,8 +159,8 @@ impl Reason {
             Self::AnotherOrder(harm, _) => {
                 let harm = wording::property(*harm, lang);
                 say!(lang,
-                    zh: "这一次可以，但换个次序仍可能出现：{harm}。",
-                    en: "It works in this run, but another order may still lead to: {harm}.")
+                    zh: "按这里写的次序可以，但换个次序仍可能出现：{harm}。",
+                    en: "It works in the order as written, but another order may still lead to: {harm}.")
             }
             Self::Broken(report) => wording::report::answer(report, lang),
             Self::Spoilt(finding) => {
@@ -200,8 +200,8 @@ fn departure(how: Departure, step: &str, lang: Lang) -> String {
             zh: "`{step}`伪造了令牌或破坏了存储，那样什么设计都会出错。",
             en: "`{step}` forges a token or damages a store. That would break any design."),
         Departure::BeforeAcquire => say!(lang,
-            zh: "`{step}`被挪到了它自己的acquire前面，那样什么设计都会出错。",
-            en: "`{step}` was moved before its own client's `acquire`. That would break any design."),
+            zh: "`{step}`跑到了它自己的acquire前面，那时它还没有锁。",
+            en: "`{step}` comes before its own client's `acquire`, so it ignores the lock."),
     }
 }
 

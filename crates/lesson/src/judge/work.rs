@@ -5,7 +5,9 @@ use super::{
     grade::{Departure, Grade, Reason},
     step::{Step, Target, What, Written},
 };
-use fencelab::timeline::ast::{Action, AskKind, ReadHow, Statement, StoreFault, TokenChoice};
+use fencelab::timeline::ast::{
+    Action, AskKind, Comparison, Property, ReadHow, Statement, StoreFault, TokenChoice,
+};
 
 /// Each write, job and read is still there, and nothing else is written.
 pub fn same_work(case: &Case) -> Grade {
@@ -50,10 +52,31 @@ fn undoes(own: &Step, given: &Step, case: &Case) -> bool {
     own.undoing && given.target == own.target && (is_inverse || !is_named)
 }
 
-/// A retry spoils even a run in turns, so that run couldn't show that one key swallows another worker's write.
+/// A minimum is 0, or a goal's own bound. Any other only fits the numbers of this one story.
+pub fn no_tuned_minimum(case: &Case) -> Grade {
+    let is_bound = |min: u32| {
+        let mut goals = case.start.timeline.goals.iter();
+        min == 0 || goals.any(|goal| matches!(goal.comparison, Comparison::Number { number, .. } if number.abs_diff(min.into()) <= 1))
+    };
+    let is_tuned = |own: &&Step| match &own.what {
+        What::Minimum(min) => {
+            !is_bound(*min) && !case.start.steps.iter().any(|given| given.is_same(own))
+        }
+        _ => false,
+    };
+    case.answer.steps.iter().filter(is_tuned).map(|own| own.reason(Departure::Added)).collect()
+}
+
+/// A retry or an oversale spoils even a run in turns, so that run couldn't show that one key swallows another worker's write.
 pub fn own_keys(case: &Case) -> Grade {
-    let may_hide_it =
-        case.start.steps.iter().any(Step::is_retry) && shared_key(&case.start).is_none();
+    let is_oversold = case
+        .start
+        .run
+        .verdicts
+        .iter()
+        .any(|verdict| verdict.property == Property::Oversold && !verdict.holds());
+    let is_spoilt = is_oversold || case.start.steps.iter().any(Step::is_retry);
+    let may_hide_it = is_spoilt && shared_key(&case.start).is_none();
     shared_key(&case.answer).filter(|_| may_hide_it).map(Reason::SharedKey).into_iter().collect()
 }
 
@@ -76,7 +99,7 @@ pub fn same_design(case: &Case) -> Grade {
     let mut reasons = Vec::new();
     for (given, own) in case.pairs().filter(|(given, _)| is_design(given)) {
         // A statement that has lost a guard is still there.
-        let how = if own.is_none() && !matches!(given.what, What::Guard(_)) {
+        let how = if own.is_none() && !matches!(given.what, What::Guard(_) | What::Minimum(_)) {
             Departure::Removed
         } else {
             Departure::Changed

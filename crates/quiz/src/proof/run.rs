@@ -17,7 +17,7 @@ use fencelab::{
 use fencelab_lesson::{
     Words, advice_on_moment, bilingual, holds,
     judge::{ANSWER_STATES_MAX, Reason},
-    question::{Change, SolutionFlaw},
+    question::{Change, ChangeKind, SolutionFlaw},
 };
 
 /// Why an exercise is refused, and in which of its timelines.
@@ -189,8 +189,8 @@ fn advice_on_one_run(change: &Change) -> Words {
     });
     let Some(harm) = harm else { return Words::default() };
     bilingual!(
-        zh: "`holds`说的是每种顺序。写入总可能来得更晚，所以没有哪个锁延迟或租约在每种顺序下都成立。如果只问这一次运行，请对调两条时间线，让读者复现这个问题：目标写`expect {harm} violated`。",
-        en: " `holds` is about every order. No lock delay or lease holds in every order, since a write can always be later still. To ask about this one run, swap the two timelines, and have readers cause the harm: the goal is then `expect {harm} violated`.",
+        zh: "`holds`说的是每种顺序。暂停总可能更长，所以没有哪个锁延迟、租约或看门狗在每种顺序下都成立。如果只问这一次运行，请对调两条时间线，让读者复现这个问题：目标写`expect {harm} violated`。也可以换一个只关于这次运行的目标，例如`expect L holder = A at 15s`。",
+        en: " `holds` is about every order. No lock delay or lease holds in every order, nor does a watchdog, since a pause can always be longer. To ask about this one run, swap the two timelines, and have readers cause the harm: the goal is then `expect {harm} violated`. Or choose a goal about this run, such as `expect L holder = A at 15s`.",
     )
 }
 
@@ -206,8 +206,8 @@ pub fn sentence_of_exercise(change: &Change) -> Words {
         bilingual!(zh: "读者扮演worker，也可以手写。", en: "Readers are the workers, or type.")
     } else if change.controls.is_empty() {
         bilingual!(
-            zh: "读者只能手写，因为解法改的不只是一个时间或一个存储的条件。",
-            en: "Readers have to type, since the solution changes more than one time, or one store's rule.",
+            zh: "读者要手写，或者点选语句。",
+            en: "Readers type, or tap statements.",
         )
     } else if change.controls.is_choice() {
         bilingual!(zh: "读者可以点选。", en: "Readers get buttons.")
@@ -219,7 +219,29 @@ pub fn sentence_of_exercise(change: &Change) -> Words {
         en: "proof of the key: the start misses the goal, and the solution meets it {orders_en}. {en}",
     );
     let changes = with_changes(&sentence, &change.timeline, &change.solution);
-    followed_by(&changes, &sentence_of_excuses(change))
+    followed_by(
+        &followed_by(&changes, &sentence_of_excuses(change)),
+        &sentence_of_weak_goal(change),
+    )
+}
+
+/// A line about a harm that the solution prevents in every order, if the goals would also take a repair that's only lucky.
+fn sentence_of_weak_goal(change: &Change) -> Words {
+    if change.kind != ChangeKind::Fix || change.has_machines || change.is_about_every_order() {
+        return Words::default();
+    }
+    let verdicts = fencelab::run(&parse(&change.timeline).timeline).verdicts;
+    let harms = verdicts.iter().filter(|verdict| !verdict.holds());
+    let prevented =
+        harms.map(|verdict| format!("expect {} holds", verdict.property.as_text())).find(|goal| {
+            let stricter = Change { goal: goal.clone(), ..change.clone() };
+            stricter.is_about_every_order() && stricter.grade(&change.solution).is_pass()
+        });
+    let Some(goal) = prevented else { return Words::default() };
+    bilingual!(
+        zh: "\n    目标只管这一次运行，`check then write`这类靠运气的改法也可能通过。要排除它们，请加上`{goal}`。",
+        en: "\n    The goal is about one run, so a lucky repair such as `check then write` may pass, too. To rule that out, add `{goal}`.",
+    )
 }
 
 /// A line about the rules that the solution breaks, since those don't bind students either. Empty if there are none.

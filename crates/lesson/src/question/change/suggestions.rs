@@ -15,7 +15,7 @@ use fencelab::{
         ast::{Action, AskKind, Line, LockFault, ReadHow, Span, Statement, StoreFault, Write},
         parse, set_policy, spell_name,
     },
-    wording::{self, Lang},
+    wording::Lang,
 };
 
 /// One change to the text.
@@ -66,26 +66,36 @@ struct List<'p> {
 impl List<'_> {
     fn add_policies(&mut self) {
         let timeline = &self.parsed.timeline;
+        let lang = self.lang;
         let is_repeated = self.repeats_a_write();
         for (store, spec) in (0..).map(StoreId).zip(&timeline.stores) {
             let writes = || self.writes().filter(move |(_, write)| write.store == store);
             let policies = [
-                (Policy::GreaterOrEqual, !timeline.locks.is_empty()),
-                (Policy::Version, writes().any(|(_, write)| write.from_read)),
-                (Policy::KeyOnce, is_repeated || writes().any(|(_, write)| write.key.is_some())),
+                (
+                    Policy::GreaterOrEqual,
+                    !timeline.locks.is_empty(),
+                    pick!(lang, zh: "存储拒绝过时的令牌", en: "the store rejects older tokens"),
+                ),
+                (
+                    Policy::Version,
+                    writes().any(|(_, write)| write.from_read),
+                    pick!(lang, zh: "读过之后被改过，存储就拒绝", en: "the store rejects a write if the row has changed since its read"),
+                ),
+                (
+                    Policy::KeyOnce,
+                    is_repeated || writes().any(|(_, write)| write.key.is_some()),
+                    pick!(lang, zh: "每个幂等键，存储只执行一次", en: "the store applies each key only once"),
+                ),
             ];
-            for (policy, _) in
-                policies.into_iter().filter(|(policy, fits)| *fits && *policy != spec.policy.value)
-            {
+            for (policy, fits, meaning) in policies {
+                if !fits || policy == spec.policy.value {
+                    continue;
+                }
                 let code = format!(
                     "store {} accepts {policy}",
                     spell_name(timeline.cast.store(store).raw())
                 );
-                self.add(
-                    wording::policy(policy, self.lang),
-                    code,
-                    set_policy(self.parsed, store, policy),
-                );
+                self.add(meaning, code, set_policy(self.parsed, store, policy));
             }
         }
     }
@@ -106,7 +116,7 @@ impl List<'_> {
                     pick!(lang, zh: "读的时候也出示令牌", en: "show the token when reading, too");
                 self.add_option(meaning, line, "fenced");
             }
-            Statement::Do(client, Action::Write(write)) => {
+            Statement::Do(_, Action::Write(write)) => {
                 if has_lock {
                     let meaning = pick!(lang, zh: "写之前问锁是否还在自己手里", en: "ask the lock service before writing");
                     self.add_check(meaning, line);
@@ -119,7 +129,7 @@ impl List<'_> {
                     );
                 }
                 if write.key.is_none() && self.repeats_a_write() {
-                    let key = format!("key \"{}{}\"", client.index() + 1, line.number + 1);
+                    let key = format!("key \"request-{}\"", line.number + 1);
                     self.add_option(pick!(lang, zh: "给请求一个幂等键", en: "give the request an idempotency key"), line, &key);
                 }
             }

@@ -93,7 +93,7 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
                 <button type="button" name="reset" disabled={!state.is_changed()} onclick={open(&act, &change.timeline)}>{ buttons.reset }</button>
                 <button type="button" class={hidden(state.replaced.is_none())}
                     onclick={state.replaced.as_ref().map(|text| open(&act, text))}>{ buttons.own }</button>
-                <button type="button" class={hidden(!progress.needs_help)} onclick={solve}>{ if progress.is_answered { words.solve } else { words.give_up } }</button>
+                <button type="button" class={hidden(!progress.needs_help || text == change.solution)} onclick={solve}>{ if progress.is_answered { words.solve } else { words.give_up } }</button>
             </div>
             <div>{ is_right.then(|| html! { <Editable question={props.clone()} text={text.to_owned()} /> }) }</div>
             { text::view(props, state, &act, progress.needs_help, is_right) }

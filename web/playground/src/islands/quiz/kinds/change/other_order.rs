@@ -37,7 +37,7 @@ pub fn use_other_order(props: &QuestionProps, state: &ExerciseState, grade: &Gra
     };
     let words = props.words();
     let switch = story.is_some().then(|| {
-        html! { <div class="fl-offers fl-orders">{ button(words.failing_order, true) }{ button(words.own_order, false) }</div> }
+        html! { <div class="fl-orders"><span>{ words.picture_shows }</span>{ button(words.failing_order, true) }{ button(words.own_order, false) }</div> }
     });
     OtherOrder { shown: (*story).clone().filter(|_| is_shown), switch }
 }

@@ -34,6 +34,7 @@ pub fn unsolved(state: &ExerciseState, grade: &Grade, lang: Lang) -> [String; 2]
         None => (words.undecided, grade.message(lang)),
         // The goals above the picture say which one is missed.
         Some(Reason::Unmet(_)) => (words.not_yet, outcome),
+        Some(Reason::AnotherOrder(..)) => (words.not_enough, grade.message(lang)),
         Some(_) => (words.does_not_count, grade.message(lang)),
     };
     [verdict.to_owned(), feedback.unwrap_or(why)]

@@ -6,7 +6,8 @@ use crate::{
     ui::{list::each, words::words},
 };
 use fencelab_lesson::question::Hint;
-use web_sys::HtmlTextAreaElement;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Folded, unless the page asks for it or there's no other way to solve the exercise.
@@ -30,7 +31,7 @@ pub fn view(
             if !quiz.is_still {
                 // The page's script compares value and default value to find the reader's own text.
                 <textarea aria-label={words(quiz.lang).text} aria-invalid={(!state.parsed.is_readable()).then_some("true")} {rows}
-                    wrap="off" spellcheck="false" autocapitalize="off" translate="no"
+                    spellcheck="false" autocapitalize="off" translate="no"
                     defaultvalue={change.timeline.clone()} value={state.text().to_owned()} {oninput} />
                 <div>{ (!is_solved && !change.has_machines).then(|| suggestions(props, state, act)).flatten() }</div>
                 { quiz.host.link_button(state.text()) }
@@ -46,7 +47,10 @@ fn suggestions(props: &QuestionProps, state: &ExerciseState, act: &Callback<Act>
     let rows = all.chunk_by(|one, other| one.meaning == other.meaning).map(|row| {
         let buttons = row.iter().enumerate().map(|(place, suggestion)| {
             let text = suggestion.text.clone();
-            let onclick = act.reform(move |_| Act::Type(text.clone()));
+            let onclick = act.reform(move |event| {
+                keep_focus(&event);
+                Act::Type(text.clone())
+            });
             html! { <button key={place} type="button" {onclick}><code translate="no">{ &suggestion.code }</code></button> }
         });
         html! { <li key={row[0].meaning}><span>{ row[0].meaning }</span>{ each(buttons) }</li> }
@@ -54,6 +58,17 @@ fn suggestions(props: &QuestionProps, state: &ExerciseState, act: &Callback<Act>
     (!all.is_empty()).then(|| html! {
         <div class="fl-suggestions"><p>{ props.words().suggestions }</p><ul>{ each(rows) }</ul></div>
     })
+}
+
+/// A suggestion's button goes away once it's used, so a keyboard goes on in the text. A tap mustn't open a phone's keyboard.
+fn keep_focus(click: &MouseEvent) {
+    let text_area = || {
+        let typed = click.target_unchecked_into::<Element>().closest(".fl-typed").ok()??;
+        typed.query_selector("textarea").ok()?
+    };
+    if let Some(text_area) = text_area().filter(|_| click.detail() == 0) {
+        let _ = text_area.unchecked_into::<HtmlTextAreaElement>().focus();
+    }
 }
 
 /// Where the solution differs.
