@@ -7,8 +7,8 @@ import { brotliCompressSync, gzipSync } from "node:zlib";
 import { imported, output, project, tool } from "./project.mjs";
 import { folder } from "./support.mjs";
 
-// The element has more than the site's first figure, since it also has to explain the mistakes in a text.
-for (const [name, gate] of Object.entries({ element: 490_000, quiz: 870_000 })) {
+// The element has more than the site's first figure, since it also explains the mistakes in a text, and judges tasks.
+for (const [name, gate] of Object.entries({ element: 700_000, quiz: 975_000 })) {
   test(`the script of the ${name} is within its gate`, () => {
     const size = brotliCompressSync(readFileSync(join(folder, `script/${name}.js`))).length;
     assert.ok(size <= gate, `${size} bytes after brotli, of ${gate}`);
