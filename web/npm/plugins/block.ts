@@ -40,10 +40,6 @@ export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rende
   const mistakes = tooManyBlocks(page.source).map(ofPage);
   // Without `strict`, the blocks are still drawn, because a quiz that stays code shows its answers.
   if (mistakes.length > 0 && options.strict !== false) throw new Error(mistakes.join("\n"));
-  for (const stray of strayFences(page.source)) {
-    if (page.readsTags && page.blocks.some(({ line }) => line === stray.line)) continue;
-    mistakes.push(ofPage(stray));
-  }
 
   const ids = new Set<string>();
   const blocks = page.blocks.map(({ info, text, line, lastLine }) => {
@@ -57,6 +53,14 @@ export function renderPage(page: Page, options: FencelabMarkdownOptions): (Rende
     return block;
   });
   attachSolutions(blocks);
+
+  for (const stray of strayFences(page.source)) {
+    // The host may have found a block where our own reading didn't. A solution can be found, and still have no task.
+    const index = page.blocks.findIndex(({ line }) => line === stray.line);
+    const block = blocks[index];
+    const isFound = page.readsTags && index >= 0 && !(block && isSolution(block));
+    if (!isFound) mistakes.push(ofPage(stray));
+  }
 
   const results = page.blocks.map(({ text, line }, index) => {
     const block = blocks[index];

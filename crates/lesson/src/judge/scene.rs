@@ -3,6 +3,7 @@
 use super::{
     case::{Case, Story},
     grade::{Grade, Reason},
+    start::with_goals,
 };
 use crate::timeline::lines::{Bare, lines};
 use fencelab::{clock::Clock, ids::RowId, program::Document, timeline::ast::Timeline};
@@ -107,9 +108,8 @@ fn changed_lines(case: &Case, has_to_stay: impl Fn(&Bare) -> bool) -> Vec<Reason
     given.into_iter().map(|line| Reason::LineChanged(line.text)).collect()
 }
 
+/// Without the goals, which are always the start's.
 fn plain_lines(document: &Document) -> Vec<Bare> {
-    match document {
-        Document::Timeline(parsed, _) => lines(parsed.text()),
-        Document::Program(parsed) => lines(&fencelab::program::format(parsed.text())),
-    }
+    let text = with_goals(document.parsed(), "");
+    if document.is_program() { lines(&fencelab::program::format(&text)) } else { lines(&text) }
 }

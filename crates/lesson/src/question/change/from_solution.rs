@@ -6,7 +6,10 @@ use super::{
 };
 use crate::{
     judge::{ANSWER_STATES_MAX, Grade, Reason, Start},
-    timeline::expect::holds,
+    timeline::{
+        expect::holds,
+        lines::{differing, lines},
+    },
 };
 use fencelab::{program::Document, timeline::ast::FinalClaim};
 
@@ -39,6 +42,11 @@ impl Change {
             timeline: start.to_owned(),
             goal: goal.to_owned(),
             solution: solution.to_owned(),
+            keep: if kind == ChangeKind::Break {
+                unchanged_declarations(start, solution)
+            } else {
+                Vec::new()
+            },
             controls: with_axis(derived(start, goal, solution)),
             ..Self::default()
         };
@@ -84,4 +92,14 @@ impl Change {
             }
         }
     }
+}
+
+/// The design to break. A stored answer is right only if it has these lines.
+fn unchanged_declarations(start: &str, solution: &str) -> Vec<String> {
+    let [changed, _] = differing(start, solution);
+    let declarations = lines(start).into_iter().filter(|line| line.declares().is_some());
+    declarations
+        .map(|line| line.text)
+        .filter(|text| !changed.iter().any(|line| line.begins(text)))
+        .collect()
 }

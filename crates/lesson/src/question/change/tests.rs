@@ -227,6 +227,13 @@ fn what_has_to_stay_is_held_to() {
 }
 
 #[test]
+fn a_goal_is_no_line_to_keep() {
+    let item =
+        Change { goal: "expect A accepted".to_owned(), keep: vec!["A".to_owned()], ..to_break() };
+    assert!(item.grade(&item.solution).is_pass());
+}
+
+#[test]
 fn why_a_claim_cannot_be_read_is_said() {
     let error = holds(&format!("{STALE}\nB explodes"), "expect A rejected");
     let is_told = matches!(&error, Err(ClaimError { message })
