@@ -318,3 +318,46 @@ fn a_guard_that_only_fits_this_story_is_no_repair() {
     let early = [("any", "token >= seen"), ("11s B", "5s B mint\n5s B raise\n11s B")];
     assert_grades(&Both::of(&ACCIDENTS[2]), &[(&early, "`B mint` comes before")]);
 }
+
+#[test]
+fn a_retry_still_has_to_work_when_the_request_was_lost() {
+    let refund = "lock L lease 10s\nstore S = 0 accepts any\n0s A acquire\n1s A write +20 reply lost\n3s A retry\n4s A release\n";
+    let keyed = [("any", "key once"), ("+20", "+20 key \"k\"")];
+    let released = [("any", "token = holder keeps L"), ("3s A", "2s A release\n3s A")];
+    let fenced_out = [("any", "token >= seen"), ("3s A", "2s A mint\n2.5s A raise\n3s A")];
+    let exercise = Both::new(refund, "expect effect-doubled holds", &changed(refund, &keyed));
+    let refused = "retry is rejected too";
+    assert_grades(
+        &exercise,
+        &[
+            (&keyed, PASS),
+            (&released, refused),
+            (&fenced_out, refused),
+            (&[("any", "token > seen")], PASS),
+        ],
+    );
+}
+
+#[test]
+fn a_design_is_not_broken_by_a_write_that_lacks_its_read_or_knows_better() {
+    let short = STALE_READ.replace("pause 11s", "pause 2s").replace("13s A write", "4s A write");
+    let exercise = Both::new(
+        &short,
+        "expect acknowledged-write-lost violated",
+        &short.replace("pause 2s", "pause 11s"),
+    );
+    let unread = "hasn't read since it got the lock";
+    assert_grades(
+        &exercise,
+        &[
+            (&[("12s B read", "16s B read")], unread),
+            (&[("12s B read", "0.5s B read")], unread),
+            (&[("15s B", "13s B crash 1s keeps token\n15s B")], unread),
+        ],
+    );
+
+    let board = "lock L lease 10s\nstore S\n";
+    let task = file_exercise(&format!("{board}expect non-holder-write-accepted violated\n"));
+    let denied = Document::parse(&format!("{board}0s A acquire\n11s A renew\n12s A write \"a\"\n"));
+    assert_eq!(task.grade(&denied).reason(), Some(&Reason::Unlocked("A".to_owned())));
+}

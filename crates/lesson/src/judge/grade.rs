@@ -86,6 +86,10 @@ pub enum Reason {
     SharedKey(String),
     /// This client writes although it knows that it has no lock.
     Unlocked(String),
+    /// This client writes `from read` without a read under its lock.
+    Unread(String),
+    /// This worker's retry is rejected even if its first request never arrived.
+    RetryRejected(String),
     /// The workers no longer share a lock.
     SeparateLocks,
     /// The clients can't be run in turns.

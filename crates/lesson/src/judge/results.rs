@@ -15,7 +15,7 @@ use fencelab::{
     store::{self, Policy},
     timeline::{
         Parsed,
-        ast::{FinalClaim, Property},
+        ast::{Action, FinalClaim, Property, Statement},
         parse,
     },
     verdict::locks_out,
@@ -247,6 +247,22 @@ impl Trial {
         all
     }
 
+    /// Whether a worker that runs alone retries in vain, if its requests are lost in place of their replies.
+    fn retries_in_vain(&self) -> bool {
+        let mut timeline = self.parsed.timeline.clone();
+        let mut has_retry = false;
+        for line in &mut timeline.lines {
+            match &mut line.statement {
+                Statement::Do(_, Action::Write(write)) => {
+                    write.travel.lost |= write.travel.reply_lost
+                }
+                Statement::Do(_, Action::Retry(_)) => has_retry = true,
+                _ => {}
+            }
+        }
+        self.is_alone && has_retry && writers(&fencelab::run(&timeline)) == 0
+    }
+
     /// What the answer's run of the same workers lacks of this one's result.
     fn missed_by(&self, own: &Self, workers: &[String], stores: &[String]) -> Vec<Reason> {
         let is_right = self.is_right();
@@ -276,6 +292,9 @@ impl Trial {
 
         if locks_out(&own.run.events) && !locks_out(&self.run.events) {
             reasons.push(Reason::NewHarm(Property::RightfulHolderRefused));
+        }
+        if own.retries_in_vain() && !self.retries_in_vain() {
+            reasons.push(Reason::RetryRejected(workers.concat()));
         }
         let jobs = finished_jobs(&self.run);
         if finished_jobs(&own.run) < if is_right { jobs } else { jobs.min(1) } {

@@ -8,6 +8,7 @@ use super::{
 };
 use fencelab::{
     Run,
+    lease::Denied,
     sim::{EventKind, Request},
     timeline::{
         Parsed,
@@ -21,29 +22,41 @@ pub struct Sent {
     pub client: String,
     pub request: Request,
     pub has_lock: bool,
+    /// It's computed from a read, but its client has read nothing since its last grant or crash.
+    lacks_read: bool,
 }
 
 /// The writes that clients send in a run. An expired lease still counts as the lock, since its client can't know.
 pub fn sent_writes(parsed: &Parsed, run: &Run) -> Vec<Sent> {
-    let (mut believed, mut all) = (Vec::new(), Vec::new());
+    let mut believed = Vec::new();
+    let mut readers = BTreeSet::new();
+    let mut all = Vec::new();
     for event in &run.events {
         match event.kind {
             EventKind::Granted { client, lock, .. }
             | EventKind::ToldWrongly { client, lock, .. } => {
                 believed.push((client, lock));
+                readers.remove(&client);
             }
+            EventKind::ReadServed { client, .. } => {
+                readers.insert(client);
+            }
+            EventKind::RenewDenied { reason: Denied::Unreachable, .. } => {}
             EventKind::Released { client, lock, .. }
+            | EventKind::RenewDenied { client, lock, .. }
             | EventKind::ReleaseDenied { client, lock, .. } => {
                 believed.retain(|held| *held != (client, lock))
             }
-            EventKind::Crashed { client, keeps_token: false, .. } => {
-                believed.retain(|held| held.0 != client)
+            EventKind::Crashed { client, keeps_token, .. } => {
+                believed.retain(|held| keeps_token || held.0 != client);
+                readers.remove(&client);
             }
             EventKind::WriteSent { request, .. } if !request.copy && !request.forwarded => {
                 all.push(Sent {
                     client: parsed.timeline.cast.client(request.client).raw().to_owned(),
                     request,
                     has_lock: believed.contains(&(request.client, request.lock)),
+                    lacks_read: request.based_on.is_some() && !readers.contains(&request.client),
                 });
             }
             _ => {}
@@ -52,7 +65,7 @@ pub fn sent_writes(parsed: &Parsed, run: &Run) -> Vec<Sent> {
     all
 }
 
-/// Clients that break a design use the lock as the exercise's do.
+/// Clients that break a design use the lock, also for their reads, as the exercise's do.
 pub fn uses_lock(case: &Case) -> Grade {
     let early = case.pairs().filter(|(given, own)| {
         given.written().is_some()
@@ -62,9 +75,13 @@ pub fn uses_lock(case: &Case) -> Grade {
     });
     let [given, own] =
         [&case.start, &case.answer].map(|story| sent_writes(story.document.parsed(), &story.run));
+    let lacked_read =
+        |client: &str| given.iter().any(|sent| sent.client == client && sent.lacks_read);
+    let unread = own.iter().filter(|sent| sent.lacks_read && !lacked_read(&sent.client));
+    let early = early.map(|(given, _)| given.reason(Departure::BeforeAcquire));
     early
-        .map(|(given, _)| given.reason(Departure::BeforeAcquire))
         .chain(newly_unlocked(&given, &own))
+        .chain(unread.map(|sent| Reason::Unread(sent.client.clone())))
         .collect()
 }
 
