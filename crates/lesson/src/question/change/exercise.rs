@@ -36,6 +36,10 @@ pub struct Change<Text = Words> {
     pub goal: String,
     /// The first words of each line that has to stay unchanged.
     pub keep: Vec<String>,
+    /// Whether `keep` comes from the solution, and not from the author. Then it only tells which stored answers were
+    /// right, and new ones are judged as those to a file are.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_keep_derived: bool,
     /// One timeline that meets the goal, with as few changes as possible.
     pub solution: String,
     /// A note on the smallest change.
@@ -79,6 +83,7 @@ impl<Text> Change<Text> {
             names: map_names(&self.names, convert),
             goal: self.goal.clone(),
             keep: self.keep.clone(),
+            is_keep_derived: self.is_keep_derived,
             solution: self.solution.clone(),
             smallest: convert(TextRole::Reason, &self.smallest),
         }

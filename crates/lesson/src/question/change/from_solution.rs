@@ -8,10 +8,16 @@ use crate::{
     judge::{ANSWER_STATES_MAX, Grade, Reason, Start},
     timeline::{
         expect::holds,
-        lines::{differing, lines},
+        lines::{Bare, differing, lines},
     },
 };
-use fencelab::{program::Document, timeline::ast::FinalClaim};
+use fencelab::{
+    program::Document,
+    timeline::{
+        ast::{Action, FinalClaim, Statement},
+        parse,
+    },
+};
 
 /// What's wrong with the exercise that two timelines and a goal make.
 pub enum SolutionFlaw {
@@ -42,11 +48,8 @@ impl Change {
             timeline: start.to_owned(),
             goal: goal.to_owned(),
             solution: solution.to_owned(),
-            keep: if kind == ChangeKind::Break {
-                unchanged_declarations(start, solution)
-            } else {
-                Vec::new()
-            },
+            keep: unchanged_lines(start, solution, &goals),
+            is_keep_derived: true,
             controls: with_axis(derived(start, goal, solution)),
             ..Self::default()
         };
@@ -94,12 +97,26 @@ impl Change {
     }
 }
 
-/// The design to break. A stored answer is right only if it has these lines.
-fn unchanged_declarations(start: &str, solution: &str) -> Vec<String> {
+/// Of the lines that the solution leaves alone, those that the exercise is about: the design to break, the accident to
+/// survive, or else all.
+fn unchanged_lines(start: &str, solution: &str, goals: &Start) -> Vec<String> {
+    let steps = parse(start).timeline.lines;
+    let is_subject = |line: &Bare| match steps.iter().find(|step| step.number == line.number) {
+        step if goals.is_to_break() => step.is_none(),
+        _ if goals.ruled_out().is_empty() => true,
+        Some(step) => !matches!(
+            step.statement,
+            Statement::Do(
+                _,
+                Action::Write(_)
+                    | Action::CheckThenWrite(_)
+                    | Action::RenewThenWrite(_)
+                    | Action::Read { .. }
+            )
+        ),
+        None => false,
+    };
     let [changed, _] = differing(start, solution);
-    let declarations = lines(start).into_iter().filter(|line| line.declares().is_some());
-    declarations
-        .map(|line| line.text)
-        .filter(|text| !changed.iter().any(|line| line.begins(text)))
-        .collect()
+    let kept = lines(start).into_iter().filter(is_subject).map(|line| line.text);
+    kept.filter(|text| !changed.iter().any(|line| line.begins(text))).collect()
 }

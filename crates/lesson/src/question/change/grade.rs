@@ -42,7 +42,7 @@ impl<Text> Change<Text> {
         let mut rules = list.to_vec();
         if is_offered {
             rules.retain(|rule| !matches!(rule, Rule::Typed(_)));
-        } else {
+        } else if !self.is_keep_derived {
             start.keep.clone_from(&self.keep);
         }
         Exercise { start, rules }
