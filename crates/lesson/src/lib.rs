@@ -18,7 +18,7 @@ pub use timeline::{
     denied::denied_writes,
     expect::{ClaimError, advice_on_moment, goes_wrong, holds},
     fact::{fact, handle},
-    lines::{has_line, lines_changed, meanings},
+    lines::{declaration, has_line, lines_changed, meanings},
     names::{has_name, rename},
     setting::has_tokens,
 };

@@ -1,7 +1,7 @@
 //! The text that students start with. Its language says what looks like an answer.
 
 use fencelab::program::Document;
-use fencelab_lesson::meanings;
+use fencelab_lesson::{declaration, meanings};
 use fencelab_sql::{Exercise, Script};
 
 /// The exercise's text.
@@ -62,30 +62,25 @@ impl<'t> StarterCode<'t> {
     /// The whole text of an answer that has only a program's workers, or only the `lock` or `store` line that it changes.
     pub fn completed(self, answer: &str) -> String {
         let own = meanings(answer);
-        if own.iter().all(|line| setting(line).is_some()) && self.can_read(answer) {
+        if own.iter().all(|line| declaration(line).is_some()) && self.can_read(answer) {
             let is_replaced = |line: &&str| {
                 let old = meanings(line).concat();
-                own.iter().any(|new| setting(new) == setting(&old))
+                own.iter().any(|new| declaration(new) == declaration(&old))
             };
             let kept = self.text().lines().filter(|line| !is_replaced(line));
             return answer.lines().chain(kept).collect::<Vec<_>>().join("\n");
         }
         let mut whole = answer.to_owned();
-        if Document::parse(answer).is_program() && own.iter().all(|line| setting(line).is_none()) {
+        if Document::parse(answer).is_program()
+            && own.iter().all(|line| declaration(line).is_none())
+        {
             // They go below, so that its lines keep their numbers.
-            for line in meanings(self.text()).iter().filter(|line| setting(line).is_some()) {
+            for line in meanings(self.text()).iter().filter(|line| declaration(line).is_some()) {
                 whole.extend(["\n", line]);
             }
         }
         whole
     }
-}
-
-/// What a line sets up, such as `store S`. `None` for any other line.
-fn setting(line: &str) -> Option<[&str; 2]> {
-    let mut words = line.split(' ');
-    let kind = words.next().filter(|word| ["client", "lock", "store"].contains(word))?;
-    Some([kind, words.next()?])
 }
 
 /// A program's indentation has a meaning, and formatting keeps that.

@@ -123,7 +123,7 @@ fn finished_jobs(run: &Run) -> usize {
 }
 
 /// A conflict that a version check rejects is no harm.
-fn has_harm(run: &Run, property: Property) -> bool {
+pub fn has_harm(run: &Run, property: Property) -> bool {
     if property == Property::RightfulHolderRefused {
         return locks_out(&run.events);
     }

@@ -76,9 +76,12 @@ fn wrong_clocks(timeline: &Timeline) -> Vec<(&String, Clock)> {
 
 /// The lines that the author protects stay as they are.
 pub fn keeps_lines(case: &Case) -> Grade {
-    changed_lines(case, |line| case.given.keep.iter().any(|words| line.begins(words)))
-        .into_iter()
-        .collect()
+    let keep = &case.given.keep;
+    if keep.is_empty() {
+        return Grade::KEPT;
+    }
+    let [given, own] = [&case.start, &case.answer].map(|story| plain_lines(story.document));
+    changed_lines(&given, &own, |line| keep.iter().any(|words| line.begins(words))).collect()
 }
 
 /// The `lock`, `store` and `client` lines stay as they are. A new `client` line can only set a clock, which is a fault.
@@ -88,8 +91,8 @@ pub fn same_declarations(case: &Case) -> Grade {
         declared[0] != "client" && given.iter().all(|line| line.declares() != Some(*declared))
     };
     let added = own.iter().filter_map(Bare::declares).filter(is_added);
-    let changed = changed_lines(case, |line| line.declares().is_some());
-    changed.into_iter().chain(added.map(|declared| Reason::NameAdded(declared.join(" ")))).collect()
+    let changed = changed_lines(&given, &own, |line| line.declares().is_some());
+    changed.chain(added.map(|declared| Reason::NameAdded(declared.join(" ")))).collect()
 }
 
 /// Without a solution, nothing says which settings a reader may switch to make a story end well.
@@ -98,14 +101,17 @@ pub fn same_declarations_in_task(case: &Case) -> Grade {
     if may_switch { Grade::KEPT } else { same_declarations(case) }
 }
 
-fn changed_lines(case: &Case, has_to_stay: impl Fn(&Bare) -> bool) -> Vec<Reason> {
-    let [mut given, own] = [&case.start, &case.answer].map(|story| plain_lines(story.document));
+fn changed_lines(
+    given: &[Bare],
+    own: &[Bare],
+    has_to_stay: impl Fn(&Bare) -> bool,
+) -> impl Iterator<Item = Reason> {
     // A check that is switched on and off again leaves the default spelled out.
     let meaning = |line: &Bare| line.meaning.replace(" accepts any", "");
-    given.retain(|line| {
-        has_to_stay(line) && own.iter().all(|other| meaning(other) != meaning(line))
-    });
-    given.into_iter().map(|line| Reason::LineChanged(line.text)).collect()
+    let own: BTreeSet<_> = own.iter().map(meaning).collect();
+    let changed =
+        given.iter().filter(move |line| has_to_stay(line) && !own.contains(&meaning(line)));
+    changed.map(|line| Reason::LineChanged(line.text.clone()))
 }
 
 /// Without the goals, which are always the start's.

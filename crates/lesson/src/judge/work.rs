@@ -3,6 +3,7 @@
 use super::{
     case::{Case, Story},
     grade::{Departure, Grade, Reason},
+    results::has_harm,
     step::{Step, Target, What, Written},
 };
 use fencelab::timeline::ast::{
@@ -55,8 +56,12 @@ fn undoes(own: &Step, given: &Step, case: &Case) -> bool {
 /// A minimum is 0, or a goal's own bound. Any other only fits the numbers of this one story.
 pub fn no_tuned_minimum(case: &Case) -> Grade {
     let is_bound = |min: u32| {
-        let mut goals = case.start.timeline.goals.iter();
-        min == 0 || goals.any(|goal| matches!(goal.comparison, Comparison::Number { number, .. } if number.abs_diff(min.into()) <= 1))
+        let is_near = |comparison: &Comparison| match comparison {
+            // `always S > 4` has the bound 5.
+            Comparison::Number { number, .. } => number.abs_diff(min.into()) <= 1,
+            _ => false,
+        };
+        min == 0 || case.start.timeline.goals.iter().any(|goal| is_near(&goal.comparison))
     };
     let is_tuned = |own: &&Step| match &own.what {
         What::Minimum(min) => {
@@ -69,12 +74,7 @@ pub fn no_tuned_minimum(case: &Case) -> Grade {
 
 /// A retry or an oversale spoils even a run in turns, so that run couldn't show that one key swallows another worker's write.
 pub fn own_keys(case: &Case) -> Grade {
-    let is_oversold = case
-        .start
-        .run
-        .verdicts
-        .iter()
-        .any(|verdict| verdict.property == Property::Oversold && !verdict.holds());
+    let is_oversold = has_harm(&case.start.run, Property::Oversold);
     let is_spoilt = is_oversold || case.start.steps.iter().any(Step::is_retry);
     let may_hide_it = is_spoilt && shared_key(&case.start).is_none();
     shared_key(&case.answer).filter(|_| may_hide_it).map(Reason::SharedKey).into_iter().collect()
@@ -108,7 +108,10 @@ pub fn same_design(case: &Case) -> Grade {
         reasons.extend((!is_kept).then(|| given.reason(how)));
     }
 
-    let is_release = |step: &Step| matches!(step.statement, Statement::Do(_, Action::Ask(ask)) if ask.kind != AskKind::Acquire && ask.kind != AskKind::Renew);
+    let is_release = |step: &Step| {
+        let Statement::Do(_, Action::Ask(ask)) = step.statement else { return false };
+        matches!(ask.kind, AskKind::Release | AskKind::ReleaseUnchecked)
+    };
     let added = case.added().filter(|own| is_design(own) && !is_release(own));
     reasons.into_iter().chain(added.map(|own| own.reason(Departure::Added))).collect()
 }

@@ -45,9 +45,7 @@ impl Bare {
 
     /// The kind and the name of what it declares, such as `store S`.
     pub fn declares(&self) -> Option<[&str; 2]> {
-        let mut words = self.meaning.split(' ');
-        let kind = words.next().filter(|word| ["client", "lock", "store"].contains(word))?;
-        Some([kind, words.next()?])
+        declaration(&self.meaning)
     }
 
     /// Whether it starts with these words, with or without its time or label.
@@ -104,6 +102,14 @@ pub fn implied_writes(line: &Line) -> impl Iterator<Item = (Span, StoreId)> {
         }
         _ => None,
     })
+}
+
+/// The kind and the name of what a line in plain spelling declares, such as `store S`. `None` for any other line.
+#[must_use]
+pub fn declaration(line: &str) -> Option<[&str; 2]> {
+    let mut words = line.split(' ');
+    let kind = words.next().filter(|word| ["client", "lock", "store"].contains(word))?;
+    Some([kind, words.next()?])
 }
 
 /// Whether a line of a text begins with these words, with or without its time.
