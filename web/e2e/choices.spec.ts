@@ -1,6 +1,7 @@
 // Questions with choices: each reader has their own order, and each question fits a screen.
 import { expect, type Locator, type Page } from "@playwright/test";
-import { optionsOf, type Question } from "../loader/islands/question";
+import type { Question } from "../loader/generated";
+import { optionsOf } from "../loader/islands/question";
 import { test } from "./fixtures";
 import { LANGS, type Lang, question, resize, uncover, wake } from "./lesson";
 import { sampleIn, variantsAt } from "./sample";

@@ -57,24 +57,6 @@ for (const storage of ["open", "blocked"]) {
       if (storage === "blocked") await context.addInitScript(blockInFrames);
     });
 
-    test("each embed on each page has its own first answer, also after a reload", async ({ page, course, baseURL }) => {
-      test.slow();
-      const frames = await course.open(host(baseURL, QUESTION, QUIZ, QUESTION, LESSON));
-      for (const [place, option] of ["database", "fresh", "fresh", "database"].entries()) {
-        await choose(frames.nth(place), option);
-      }
-      const points = ["1 of 1", "0 of 1", "0 of 1", "1 of 1"];
-      await expectPoints(page, points);
-
-      await page.reload();
-      await choose(frames.nth(1), "database");
-      await choose(frames.nth(2), "database");
-      await expectPoints(page, points);
-
-      await page.goto(new URL("week-12", page.url()).href);
-      await expectPoints(page, Array(4).fill("0 of 0"));
-    });
-
     test("a self-test goes on in a second tab and after a reload", async ({ page, context, course, baseURL }) => {
       const claims = await claimsOf(page);
       const frame = await course.open(host(baseURL, 'lesson="self-test"'));
@@ -83,8 +65,9 @@ for (const storage of ["open", "blocked"]) {
       await expect(currentClaim(other.frameLocator("iframe"))).toContainText("1 of 10");
 
       await currentClaim(frame).getByRole("button", { name: "I don't know" }).press("Enter");
+      await expectPoints(other, ["0 of 1"]);
       await answerClaims(other.frameLocator("iframe"), claims.slice(1, 2));
-      await expectPoints(other, ["1 of 2"]);
+      for (const tab of [other, page]) await expectPoints(tab, ["1 of 2"]);
 
       await page.reload();
       await expect(currentClaim(frame)).toContainText("3 of 10");
@@ -92,6 +75,30 @@ for (const storage of ["open", "blocked"]) {
     });
   });
 }
+
+test("each embed on each page has its own first answer, also after a reload", async ({
+  page,
+  context,
+  course,
+  baseURL,
+}) => {
+  await context.addInitScript(blockInFrames);
+  test.slow();
+  const frames = await course.open(host(baseURL, QUESTION, QUIZ, QUESTION, LESSON));
+  for (const [place, option] of ["database", "fresh", "fresh", "database"].entries()) {
+    await choose(frames.nth(place), option);
+  }
+  const points = ["1 of 1", "0 of 1", "0 of 1", "1 of 1"];
+  await expectPoints(page, points);
+
+  await page.reload();
+  await choose(frames.nth(1), "database");
+  await choose(frames.nth(2), "database");
+  await expectPoints(page, points);
+
+  await page.goto(new URL("week-12", page.url()).href);
+  await expectPoints(page, Array(4).fill("0 of 0"));
+});
 
 test("an exercise doesn't follow the same exercise in another embed", async ({ course, baseURL }) => {
   const exercise = 'lesson="01-two-executors" name="during-the-report" workbench';
@@ -119,36 +126,16 @@ test("plain frames on the site's own origin tell their pages and each other apar
   await expect.poll(() => page.evaluate("scores")).toEqual([1]);
 });
 
-test("with a SPLICE host, a second tab doesn't replace a wrong first answer", async ({
+test("a plain frame that can keep nothing says that its first answers can't be trusted", async ({
   page,
   context,
   course,
   baseURL,
 }) => {
-  const frame = await course.open(`${LISTENER}<script>
-    onmessage = ({ data: { subject, message_id, state }, source }) => {
-      if (state) localStorage.state = JSON.stringify(state);
-      const response = { subject: "SPLICE.getState.response", message_id, state: localStorage.state };
-      if (subject === "SPLICE.getState") source.postMessage(response, "*");
-    };
-  </script><iframe height="700" src="${baseURL}/en/embed/02-timeline/renewed-and-checked/?attempts=first"></iframe>`);
-  const other = await context.newPage();
-  await other.goto(page.url());
-  const otherFrame = other.frameLocator("iframe");
-  await expect(otherFrame.locator("[data-awake]")).toBeVisible();
-
-  await choose(frame, "fresh");
-  await expect.poll(() => other.evaluate("localStorage.length")).toBe(1);
-  await otherFrame.locator(".fl-title").click();
-  await expect(otherFrame.locator("[data-chosen=wrong]")).toBeVisible();
-  await choose(otherFrame, "database");
-  await expect.poll(() => other.evaluate("scores")).toEqual([0]);
-});
-
-test("a question works where the host's storage is blocked as well", async ({ page, course, baseURL }) => {
-  await page.addInitScript(() => Object.defineProperty(window, "localStorage", { value: null }));
-  const frame = await course.open(host(baseURL, QUESTION));
-  await choose(frame, "fresh");
-  await choose(frame, "database");
-  await expectPoints(page, ["0 of 1"]);
+  await context.addInitScript(blockInFrames);
+  const frame = await course.open(`<script>onmessage = ({ data }) => "score" in data && (window.report = data)</script>
+    <iframe height="900" src="${baseURL}/en/self-test/?place=week-1"></iframe>`);
+  await expect(frame.locator(".fl-note-not-kept")).toContainText("can't be trusted");
+  await currentClaim(frame).getByRole("button", { name: "I don't know" }).press("Enter");
+  await expect.poll(() => page.evaluate("window.report")).toMatchObject({ score: 0, trusted: false });
 });

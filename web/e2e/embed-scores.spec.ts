@@ -1,6 +1,5 @@
 // An embed scores only the page that its host asked for, and only answers that were given in it.
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
-import { check, FENCED } from "./challenge";
 import { allowAllOrigins, test } from "./course";
 import { turnTo } from "./lesson";
 import { readLevel, solve } from "./level";
@@ -48,6 +47,7 @@ test("the next lesson sends no score, and the embedded one goes on after the way
   await frame.getByRole("link", { name: "Back to where you started" }).click();
   await solve(await awake(frame, "level-invoices"), await readLevel(page, "en", "invoices"));
   await expectScores(page, [1 / 4, 2 / 4]);
+  await expect(frame.getByText("Your score for this lesson: 2 of 4. 2 still to answer.")).toBeVisible();
   expect(await page.evaluate("answers")).toBe(3);
 });
 
@@ -110,28 +110,16 @@ test("an LMS hears nothing from the next lesson", async ({ page, course }) => {
   expect(await page.evaluate("cmi")).toEqual(record);
 });
 
-const TASKS: Record<string, (within: Page | FrameLocator, page: Page) => Promise<void>> = {
-  "02-timeline/": async (within) => {
-    await choose(within, "renewed-and-checked", "database");
-    await choose(within, "deleted-by-mistake", "seen");
-    await choose(within, "etcd-and-tokens", "not-seen");
-  },
-  "embed/levels/invoices/": async (within, page) =>
-    solve(await awake(within, "level-invoices"), await readLevel(page, "en", "invoices")),
-  "embed/levels/sql-price/": async (within) => check(await awake(within, "level-sql-price"), "safe", FENCED),
-};
+// web/loader/tests/embed-answers.test.ts has the same for exercises, levels and challenges.
+test("what was answered on the site is asked again, and scored", async ({ page, course }) => {
+  await page.goto("/en/02-timeline/");
+  await choose(page, "renewed-and-checked", "database");
 
-for (const [path, finish] of Object.entries(TASKS)) {
-  test(`${path}: what was finished on the site is asked again, and scored`, async ({ page, course }) => {
-    await page.goto(`/en/${path}`);
-    await finish(page, page);
-
-    const frame = await course.open(host(`/en/${path}`), "here");
-    await expect(frame.locator(".fl-note-earlier")).toBeVisible();
-    await finish(frame, page);
-    await expectScores(page, path === "02-timeline/" ? [1 / 3, 2 / 3, 1] : [1]);
-  });
-}
+  const frame = await course.open(host("/en/02-timeline/"), "here");
+  await expect(frame.locator(".fl-note-earlier")).toBeVisible();
+  await choose(frame, "renewed-and-checked", "database");
+  await expectScores(page, [1 / 3]);
+});
 
 test("where first answers count, the frame doesn't lead to an unscored copy of itself", async ({ page, course }) => {
   await page.goto("/en/embed/02-timeline/renewed-and-checked/");

@@ -251,28 +251,6 @@ test("a site that keeps scores gets one report for each check, and the answers c
   expect(await reports(), "nothing was checked").toEqual([]);
 });
 
-test("a state that comes after the first answer adds to the score", async ({ page, course, baseURL }) => {
-  const site = keeper(null, `${baseURL}/en/02-timeline/`);
-  const last = (): Promise<Record<string, unknown> | undefined> => page.evaluate(() => posted.filter((it) => "score" in it).at(-1));
-  const answer = async (frame: FrameLocator, id: string, choice: string): Promise<void> => {
-    const quiz = frame.locator("fencelab-quiz").last();
-    await quiz.scrollIntoViewIfNeeded();
-    await expect(quiz).toHaveAttribute("data-awake");
-    await quiz.locator(`[data-item=${id}] input[value=${choice}]`).check();
-    await quiz.locator(`[data-item=${id}]`).getByRole("button", { name: "Check" }).click();
-    await expect.poll(last).toBeDefined();
-  };
-  await answer(await course.open(site), "renewed-and-checked", "database");
-  const { state, score } = (await last()) ?? {};
-  await answer(await course.open(site.replace('subject === "SPLICE.getState"', "false")), "renewed-and-checked", "fresh");
-  expect(score).toBeGreaterThan(0);
-  await page.evaluate((state) => {
-    const asked = posted.find((it) => it["subject"] === "SPLICE.getState");
-    frames[0]?.postMessage({ ...asked, subject: "SPLICE.getState.response", state }, "*");
-  }, state);
-  await expect.poll(last).toMatchObject({ score });
-});
-
 test("any spelling of a language tag chooses the language", async ({ page, course, baseURL }) => {
   await course.open(host(baseURL, figure));
   const tags = { "zh-CN": "zh", "en-US": "en", "zh-Hans": "zh", EN: "en", ZH: "zh", zha: "en", zh_TW: "zh", fr: "en", "zh-Hant-HK": "zh" };

@@ -1,4 +1,5 @@
-// What an LMS's server has after reviews, network failures, second tabs and other students.
+// What an LMS's server has after reviews, network failures and other students. web/loader/tests/attempt-model.test.ts
+// mixes failures, reloads and tabs.
 import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { type TestLms, test } from "./lms";
 import { answer, download, itemsOf } from "./scorm-package";
@@ -50,7 +51,7 @@ test("a review shows the answers, and neither it nor a preview changes anything"
   expect(lms.records).toEqual(before);
 });
 
-for (const failure of ["is offline", "down", "drops commits", "refuses commits"] as const) {
+for (const failure of ["is offline", "drops commits"] as const) {
   test(`network ${failure}: score, status and state arrive if the student leaves as soon as it's back`, async ({
     page,
     context,
@@ -62,7 +63,7 @@ for (const failure of ["is offline", "down", "drops commits", "refuses commits"]
     await answerRight(lms, frame);
     await expect(note(frame)).toContainText("aren't saved in your course yet");
     // The note may be about an earlier answer. Wait until the page has noticed that the last commit is lost, too.
-    if (failure.endsWith("commits")) await expect.poll(() => lms.lost.at(-1)?.[SCORE]).toBe("99.99");
+    if (failure === "drops commits") await expect.poll(() => lms.lost.at(-1)?.[SCORE]).toBe("99.99");
     expect(lms.records["ada"]?.[SCORE]).toBeUndefined();
     lms.network = "up";
     await context.setOffline(false);
@@ -139,14 +140,4 @@ test("a stored grade stays when its state can't be read", async ({ page, lms }) 
   await answerRight(lms, await lms.launch(page), 0, 1);
   await finish(page, lms);
   expect(lms.records["ada"]).toMatchObject(grade);
-});
-
-test("the answers of two tabs add up", async ({ page, context, lms }) => {
-  const [one, other] = [await lms.launch(page), await lms.launch(await context.newPage())];
-  await answerRight(lms, one, 0, 1);
-  await expectScore(lms, 1);
-  await answerRight(lms, other, 1, 2);
-  await expectScore(lms, 2);
-  await finish(page, lms);
-  await expect(rightAnswers(await lms.launch(page))).toHaveCount(2);
 });

@@ -43,6 +43,8 @@ test("the stored data of three students names the most common belief", async ({ 
     if (student > 0) continue;
     await frame.locator("[name=retake]").click();
     await answerClaims(frame, items, []);
+    await expect(frame.locator(".fl-standing")).toContainText("10 of 10 right");
+    await expect(frame.locator(".fl-credit:visible")).toContainText(/your score stays \d of 10/);
   }
 
   const holders = new Map<string, number>();
@@ -72,29 +74,23 @@ test("a first answer stays through a retry, a second tab and a later session", a
   expect(lms.report("ada", "result")).toEqual({ 0: "correct", 1: "wrong", 2: "wrong" });
 });
 
-for (const failure of ["down", "drops commits", "refuses commits"] as const) {
-  for (const then of ["stays", "launches again", "reloads the frame"]) {
-    test(`network ${failure}: a first answer arrives if the student ${then}`, async ({ page, lms }) => {
-      const frame = await lms.launch(page);
-      lms.network = failure;
-      await choose(frame, "uuid", "unique");
-      await choose(frame, "uuid", "number");
-      await expect(frame.locator(".fl-note-grade")).toContainText("aren't saved");
-      if (then !== "stays") {
-        await loadFrame(page, "about:blank");
-        await expect.poll(() => lms.lost.some((commit) => "cmi.core.total_time" in commit)).toBe(true);
-      }
+// web/loader/tests/attempt-model.test.ts has the other failures, and the student who stays or launches again.
+test("a dropped first answer arrives if the LMS loads only the frame again", async ({ page, lms }) => {
+  const frame = await lms.launch(page);
+  lms.network = "drops commits";
+  await choose(frame, "uuid", "unique");
+  await choose(frame, "uuid", "number");
+  await expect(frame.locator(".fl-note-grade")).toContainText("aren't saved");
+  await loadFrame(page, "about:blank");
+  await expect.poll(() => lms.lost.some((commit) => "cmi.core.total_time" in commit)).toBe(true);
 
-      lms.network = "up";
-      if (then === "launches again") await lms.launch(page);
-      if (then === "reloads the frame") await loadFrame(page, "package/index.html");
-      await expectResponses(lms, { 1: UUID });
-      const rest = ["id", "type", "result"].map((field) => lms.report("ada", field)[1]);
-      expect(rest).toEqual(["colleague-uuid", "fill-in", "wrong"]);
-      await expectScore(lms, "17");
-    });
-  }
-}
+  lms.network = "up";
+  await loadFrame(page, "package/index.html");
+  await expectResponses(lms, { 1: UUID });
+  const rest = ["id", "type", "result"].map((field) => lms.report("ada", field)[1]);
+  expect(rest).toEqual(["colleague-uuid", "fill-in", "wrong"]);
+  await expectScore(lms, "17");
+});
 
 for (const refusal of ["refuses", "throws", "has no count", "throws at the count"] as const) {
   test(`an LMS that ${refusal} keeps the score, and the student sees no error`, async ({ page, lms }) => {

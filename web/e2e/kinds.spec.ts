@@ -75,7 +75,7 @@ test("what was answered is marked on the front page", async ({ page }) => {
   await asked.locator("input[value=stopped]").check();
   await check(asked);
   await page.goto("/en/");
-  await expect(page.locator("[data-lesson='01-two-executors']")).toContainText(/1 of \d+ questions answered/);
+  await expect(page.locator("[data-lesson='01-two-executors']")).toContainText("2 questions and 1 level left");
   await expect(page.locator("[data-due]")).toContainText("1 to practice");
 });
 
@@ -97,7 +97,7 @@ test("progress goes into a file and into another browser", async ({ page, browse
   await other.locator("input[type=file]").setInputFiles(file);
   await expect(other.getByRole("status").filter({ hasText: "导入了" })).toBeVisible();
   await other.goto("/zh/");
-  await expect(other.locator("[data-lesson='01-two-executors']")).toContainText("答过1道题");
+  await expect(other.locator("[data-lesson='01-two-executors']")).toContainText("还差2道题和1个关卡");
   await other.close();
 });
 

@@ -217,7 +217,7 @@ test("a lesson's level has the progress of the level's own page", async ({ page 
   const { root, level } = await openLevel(page, "zh", "invoices");
   await solve(root, level);
   await page.goto("/zh/");
-  await expect(page.locator("li[data-lesson='01-two-executors']")).toContainText("答过1道题");
+  await expect(page.locator("li[data-lesson='01-two-executors']")).toContainText("还差3道题");
   await page.goto("/zh/01-two-executors/");
   await root.scrollIntoViewIfNeeded();
   await expect(root.locator("[data-right=true]")).toBeVisible();

@@ -99,6 +99,9 @@ test("an interview answer can be read again, and the review follows the last fin
   await expect(root.getByText("A <b>lease</b> expires.")).toBeVisible();
 
   await press(root, "answer");
+  await page.goto("/en/review/");
+  const limit = page.locator("[data-ideas=left-out] li", { hasText: "compensation" });
+  await expect(limit.getByRole("link")).toHaveAttribute("href", /06-limits/);
   await expectLeftOut([/The equal token/, /The limit/]);
   await root.getByText("Your earlier answer").press("Enter");
   await expect(root.getByText("A <b>lease</b> expires.")).toBeVisible();

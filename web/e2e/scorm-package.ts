@@ -1,7 +1,7 @@
 // Unpacks a SCORM package, and answers its questions.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";
-import { optionsOf, type Question, type QuestionOption } from "../loader/islands/question";
+import type { Choice, Key, Question } from "../loader/generated";
 import { turnTo } from "./lesson";
 import { type Level, solve } from "./level";
 
@@ -10,7 +10,8 @@ export type Files = Record<string, Uint8Array>;
 export interface Item {
   id: string;
   solution: string;
-  choices: QuestionOption[];
+  // Where only a run decides, no option is marked as right.
+  choices: (Choice & { isMarked: boolean })[];
   level?: Level;
 }
 
@@ -31,7 +32,13 @@ export async function download(page: Page, address: string): Promise<Files> {
 
 export function itemOf(question: Question): Item {
   const solution = "change" in question.kind ? question.kind.change.solution : "";
-  return { id: question.id, solution, choices: optionsOf(question) };
+  return { id: question.id, solution, choices: choicesOf(question) };
+}
+
+function choicesOf({ kind }: Question): Item["choices"] {
+  const isMarked = (key: Key): boolean => ("confirmed" in key ? key.confirmed.is_right : "marked" in key && key.marked);
+  if ("claim" in kind) return kind.claim.options.map(({ choice, is_right }) => ({ ...choice, isMarked: is_right }));
+  return "choose" in kind ? kind.choose.options.map(({ choice, key }) => ({ ...choice, isMarked: isMarked(key) })) : [];
 }
 
 function allItems(files: Files): Item[] {

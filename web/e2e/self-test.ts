@@ -1,6 +1,6 @@
 // Takes a form of the self-test.
 import { expect, type Locator, type Page } from "@playwright/test";
-import type { Question } from "../loader/islands/question";
+import type { Question } from "../loader/generated";
 import { type Item, itemOf } from "./scorm-package";
 
 type Root = Pick<Page, "locator">;

@@ -99,6 +99,7 @@ test.describe("what the page gives to paste", () => {
       await answer(page.frameLocator(".preview iframe"), "fresh");
       await page.getByRole("button", { name: "Copied" }).click();
       const second = await page.evaluate(() => navigator.clipboard.readText());
+      expect(await page.locator(".snippets pre").allTextContents()).toContain(second);
 
       const listener = "<script>scores = []; onmessage = ({ data }) => 'score' in data && scores.push(data.score)</script>";
       const frames = await course.open(listener + first + second, "here");
@@ -108,6 +109,19 @@ test.describe("what the page gives to paste", () => {
       await expect.poll(() => page.evaluate("scores")).toEqual([1, 0]);
     });
   }
+
+  test("the self-test's snippet keeps its attempt under any query, and receives the score", async ({ page, course }) => {
+    await page.goto("/en/teach/");
+    await page.locator("[name=group]").selectOption("Self-test");
+    await page.getByRole("button", { name: SAID.en.page }).click();
+    const frame = await course.open(await page.evaluate(() => navigator.clipboard.readText()));
+    const logged = page.waitForEvent("console", (message) => message.text() === "0");
+    await frame.locator("[data-awake] [name=skip]:visible").press("Enter");
+    await logged;
+
+    await page.goto(`${page.url()}?ref=mail`);
+    await expect(frame.locator("[data-awake] .fl-question:visible")).toContainText("2 of 10");
+  });
 
   // With FENCELAB_SWEEPS=whole, this tries every part that has a score or a guess.
   for (const lang of LANGS) {

@@ -171,7 +171,7 @@ const COPIED: ExportRequest["format"][] = ["link", "iframe", "markdown", "html"]
 addEventListener("fencelab-export", (event) => {
   // The buttons, and beside them the place for the answer.
   const buttons = event.target;
-  if (!(event instanceof CustomEvent && buttons instanceof HTMLElement)) return;
+  if (!(buttons instanceof HTMLElement)) return;
   const [root, said] = [buttons.closest<HTMLElement>(".fl"), buttons.querySelector<HTMLElement>(".fl-share-said")];
   if (!(root && said)) return;
   const request = event.detail as ExportRequest;

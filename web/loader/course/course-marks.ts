@@ -6,7 +6,10 @@ import { continuePath, isFinished, nextLesson, type Standing, standings, wordsIn
 
 const WORDS = {
   zh: {
-    answered: (done: number, all: number) => (done === all ? "已学完" : `答过${done}道题，共${all}道`),
+    finished: "已学完",
+    open: (parts: string[]) => `还差${parts.join("和")}`,
+    questions: (count: number) => `${count}道题`,
+    levels: (count: number) => `${count}个关卡`,
     held: (count: number) => `${count}个要点要再练`,
     due: (count: number) => (count === 0 ? "现在没有到期的题。" : `${count}张卡片到期了。`),
     reviewNow: "现在复习 →",
@@ -21,7 +24,10 @@ const WORDS = {
     write: (title: string) => `给“${title}”写SQL`,
   },
   en: {
-    answered: (done: number, all: number) => (done === all ? "finished" : `${done} of ${all} questions answered`),
+    finished: "finished",
+    open: (parts: string[]) => `${parts.join(" and ")} left`,
+    questions: (count: number) => (count === 1 ? "1 question" : `${count} questions`),
+    levels: (count: number) => (count === 1 ? "1 level" : `${count} levels`),
     held: (count: number) => `${count} to practice`,
     due: (count: number) =>
       count === 0 ? "Nothing is due now." : count === 1 ? "One card is due." : `${count} cards are due.`,
@@ -121,8 +127,16 @@ function hasStar({ dataset }: HTMLElement): boolean {
   return levels.some((level) => levelStar(level) === "first");
 }
 
-function markOf({ element, done, tasks }: Standing, left: number, words: Words): HTMLElement {
-  const parts = [words.answered(done, tasks) + (hasStar(element) ? " ★" : ""), ...(left > 0 ? [words.held(left)] : [])];
+function whatIsOpen({ left, levelsLeft }: Standing, words: Words): string {
+  const parts = [];
+  if (left.length > levelsLeft) parts.push(words.questions(left.length - levelsLeft));
+  if (levelsLeft > 0) parts.push(words.levels(levelsLeft));
+  return parts.length === 0 ? words.finished : words.open(parts);
+}
+
+function markOf(lesson: Standing, left: number, words: Words): HTMLElement {
+  const { element, done, tasks } = lesson;
+  const parts = [whatIsOpen(lesson, words) + (hasStar(element) ? " ★" : ""), ...(left > 0 ? [words.held(left)] : [])];
   const mark = make("span", "mark mark-answered", parts.join(" · "));
   mark.prepend(Object.assign(document.createElement("progress"), { max: tasks, value: done, ariaHidden: "true" }));
   return mark;

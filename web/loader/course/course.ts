@@ -13,6 +13,8 @@ export interface Standing {
   tasks: number;
   // The anchors of those that aren't done, in the lesson's page.
   left: string[];
+  // How many of those are levels.
+  levelsLeft: number;
   hasAnswers: boolean;
 }
 
@@ -45,6 +47,7 @@ export function standings(course: Element): Standing[] {
       done: tasks - left.length,
       tasks,
       left,
+      levelsLeft: unsolved.length,
       hasAnswers: unanswered.length < questions,
     };
   });

@@ -46,8 +46,7 @@ export function missingMarks(lookUp: Lookup): Entry[] {
 // Has to run before the page's questions can be answered.
 export function markAnswers(): void {
   keepAll(missingMarks(stored));
-  addEventListener("fencelab-answer", (event) => {
-    const { lesson, question } = (event as CustomEvent<{ lesson: string; question: string }>).detail;
+  addEventListener("fencelab-answer", ({ detail: { lesson, question } }) => {
     if (question === questionOf(lesson)) keepAll([[markKey(lesson, "later"), ""]]);
   });
 }

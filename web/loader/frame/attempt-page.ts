@@ -1,9 +1,9 @@
 // Finds a page's questions, and replaces them with those of an attempt that began with an earlier version of the lesson.
 
+import type { Question } from "../generated";
 import type { Island } from "../islands/island";
-import type { Question } from "../islands/question";
 import type { Lang, Tools } from "../page/notes";
-import { type Questions, SCORED } from "./attempt";
+import { type Questions, SCORED } from "./frame-attempt";
 
 const ADDED_LATER: Record<Lang, string> = {
   zh: "这部分是你开始作答之后才加入本课的，不属于本次作答。",
@@ -95,8 +95,9 @@ let arranged: { asked: string; undo: () => void } | undefined;
 export function showQuestions(asked: string[], tools: Tools): void {
   // Without this mark, a self-test chooses its questions by what the browser has kept.
   document.body.dataset["attempt"] = "";
-  if (asked.join() === (arranged?.asked ?? pageQuestions().current.join())) return;
-  arranged?.undo();
+  arranged ??= { asked: pageQuestions().current.join(), undo: () => {} };
+  if (asked.join() === arranged.asked) return;
+  arranged.undo();
 
   const parts = (): Element[] => [...document.querySelectorAll(`${SCORED}, .fl-note-later`)];
   const before = parts();

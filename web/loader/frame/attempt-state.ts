@@ -9,10 +9,12 @@ import { Renaming, type StoredEntry } from "../page/renaming";
 // SCORM 1.2 keeps 4,096 characters, and `standIn` in scorm-api.ts adds one.
 export const STATE_MAX = 4_095;
 
-export interface FirstAnswer {
+interface FirstAnswer {
   isRight: boolean;
   // See `responseCode` in interactions.ts.
   code: string;
+  // See `Try` in attempt/attempt.ts. A state up to 887b4642 has none.
+  at?: number;
 }
 
 // One for each question, by its id.
@@ -110,9 +112,9 @@ export function renamed(
     right: state.right.map((id) => renaming.question(id)),
     kept: state.kept.map((entry) => renaming.entry(entry, isAnswered)),
     began: state.began && renaming.attempt(state.began, isFinal),
-    first: state.first.map(([id, { isRight, code }]): [string, FirstAnswer] => [
+    first: state.first.map(([id, answer]): [string, FirstAnswer] => [
       renaming.question(id),
-      { isRight, code: renamedCode(id, code) },
+      { ...answer, code: renamedCode(id, answer.code) },
     ]),
   };
   return { ...parts, fingerprints: renaming.fingerprints(parts) };

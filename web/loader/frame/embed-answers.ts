@@ -1,10 +1,11 @@
 // Keeps an embed's answers in the browser, apart from those that were given on the site or in other embeds. So a question
 // shows as answered only where the host was sent a score for it.
 
+import { creditOf, type Try, triesAt, triesFrom } from "../attempt/attempt";
 import { oneQuestionTasks } from "../course/one-question-quiz";
 import { LEVEL, PREFIX, saysSolved } from "../page/kept";
-import type { Questions } from "./attempt";
 import { type EmbedV1, entriesV1 } from "./embed-answers-v1";
+import type { FrameAttempt } from "./frame-attempt";
 import { type Entries, keysOf, type QuestionKeys, replaceStorage } from "./page-storage";
 import { ownPlace } from "./place";
 
@@ -17,10 +18,7 @@ interface EmbedQuestion extends QuestionKeys {
 }
 
 export class EmbedAnswers implements Entries {
-  // The questions that the attempt in this browser began with.
-  readonly began: string[];
   readonly #questions: EmbedQuestion[];
-  readonly #lesson: string;
   // What the keys of this embed's entries begin with. The rest of such a key is the entry's name.
   readonly #scope: string;
   // Stands in for the embed's entries until it saves its first one.
@@ -31,30 +29,28 @@ export class EmbedAnswers implements Entries {
   private constructor(
     private readonly storage: Storage,
     page: string,
-    lesson: string,
-    { current, spare, once }: Questions,
+    private readonly attempt: FrameAttempt,
   ) {
+    const { lesson } = attempt;
+    const { current, spare } = attempt.questions;
     // Not every browser names the host.
     const host = location.ancestorOrigins?.[0] ?? "";
     const embed: EmbedV1 = [host, page, lesson, document.querySelector("[data-attempts=first]") !== null];
-    this.#lesson = lesson;
     this.#scope = `${SCOPE_PREFIX}${JSON.stringify([...embed, ownPlace()])}:`;
     this.#inherited = entriesV1(storage, embed);
 
     // Only a lesson's whole page had several questions when attempts weren't listed.
     const listed = this.#own("questions")?.split("\t");
-    const began = listed ?? (page.startsWith("embed/") ? current : this.#unlistedQuestions(current, spare));
-    // If none of them is left, the lesson is a new one.
-    this.began = began.some((id) => current.includes(id) || spare.includes(id)) ? began : current;
-    this.#questions = this.began.map((id) => ({ ...keysOf(lesson, id), isOnce: once.includes(id) }));
+    attempt.beginWith(listed ?? (page.startsWith("embed/") ? current : this.#unlistedQuestions(current, spare)));
+    this.#questions = attempt.began.map((id) => ({ ...keysOf(lesson, id), isOnce: attempt.isOnce(id) }));
   }
 
   // Puts the embed's answers in place of the page's storage. Returns nothing if storage is blocked.
-  static install(page: string, lesson: string, questions: Questions): EmbedAnswers | undefined {
+  static install(page: string, attempt: FrameAttempt): EmbedAnswers | undefined {
     try {
       // Some web views have `null` in place of storage.
       if (!localStorage) return undefined;
-      const answers = new EmbedAnswers(localStorage, page, lesson, questions);
+      const answers = new EmbedAnswers(localStorage, page, attempt);
       replaceStorage(answers);
       return answers;
     } catch {
@@ -63,7 +59,7 @@ export class EmbedAnswers implements Entries {
   }
 
   // Has islands hear of this embed's work in another tab, and not of work on the site or in other embeds.
-  followOtherTabs(): void {
+  followOtherTabs(onChange: () => void): void {
     let isForwarding = false;
     const filter = (event: StorageEvent): void => {
       const { key, newValue } = event;
@@ -74,20 +70,23 @@ export class EmbedAnswers implements Entries {
       isForwarding = true;
       dispatchEvent(new StorageEvent("storage", { key: key.slice(this.#scope.length), newValue }));
       isForwarding = false;
+      onChange();
     };
     addEventListener("storage", filter, { capture: true });
+    // A page that "Back" brings has missed those events.
+    addEventListener("pageshow", onChange);
   }
 
   // Up to 6db2e749, an attempt didn't list its questions.
   #unlistedQuestions(current: string[], spare: string[]): string[] {
     const isBegun = (id: string): boolean => this.#isBegun(id);
     if (![...current, ...spare].some(isBegun)) return current;
-    return oneQuestionTasks(this.#lesson) ?? [...current, ...spare.filter(isBegun)];
+    return oneQuestionTasks(this.attempt.lesson) ?? [...current, ...spare.filter(isBegun)];
   }
 
   // In an attempt of that age, "Try again" has deleted the answer, but left the first answer and an exercise's text.
   #isBegun(question: string): boolean {
-    const { answer, beside } = keysOf(this.#lesson, question);
+    const { answer, beside } = keysOf(this.attempt.lesson, question);
     const names = [answer, beside, `right:${question}`, `first:${question}`];
     return names.some((name) => this.#own(name) !== undefined);
   }
@@ -96,42 +95,49 @@ export class EmbedAnswers implements Entries {
     return this.#questions.some((question) => this.#isAnsweredOnlyElsewhere(question));
   }
 
-  wasRight(question: string): boolean {
-    return this.#own(`right:${question}`) !== undefined;
+  // Gives the attempt the stored tries, and stores its new ones.
+  exchangeTries(): void {
+    const { attempt } = this;
+    if (attempt.isWithHost) return;
+    attempt.merge(attempt.began.flatMap((question) => this.#storedTries(question)));
+
+    const answered = attempt.began.filter((question) => triesAt(attempt.newTries, question).length > 0);
+    attempt.isStored = answered.map((question) => this.#storeTries(question)).every(Boolean);
   }
 
-  // An earlier release has marked only right answers, and a level's entry may be no answer yet.
-  wasAnswered(question: string): boolean {
-    const { answer } = keysOf(this.#lesson, question);
-    const isStored = !answer.startsWith(PREFIX + LEVEL) && this.#own(answer) !== undefined;
-    return isStored || this.wasRight(question) || this.#own(`wrong:${question}`) !== undefined;
+  // `first:` is "true" or "false", a tab and the time. `right:` and `wrong:` say that there was such a try.
+  #storedTries(question: string): Try[] {
+    const isOnce = this.attempt.isOnce(question);
+    const [first, at = 0] = this.#own(`first:${question}`)?.split("\t") ?? [];
+    if (isOnce && first) return [{ question, at: Number(at), isRight: first === "true", given: null }];
+
+    // An earlier release has marked only right answers. But an island saves a first answer before that is marked, and a
+    // level's entry may be no answer yet.
+    const isRight = this.#own(`right:${question}`) !== undefined;
+    const { answer } = keysOf(this.attempt.lesson, question);
+    const isUnmarked = !isOnce && !answer.startsWith(PREFIX + LEVEL) && this.#own(answer) !== undefined;
+    const isAnswered = isRight || isUnmarked || this.#own(`wrong:${question}`) !== undefined;
+    return isAnswered ? triesFrom(undefined, question, isRight) : [];
   }
 
-  // Whether the first answer was right, if there was one.
-  firstAnswer(question: string): boolean | undefined {
-    const kept = this.#own(`first:${question}`);
-    return kept === undefined ? undefined : kept === "true";
+  // The marks outlast the answer itself, which "Take it again" deletes. Returns whether they're stored.
+  #storeTries(question: string): boolean {
+    const { tries } = this.attempt;
+    const isOnce = this.attempt.isOnce(question);
+    const [first] = triesAt(tries, question);
+    if (isOnce && first && !this.#mark(`first:${question}`, `${first.isRight}\t${first.at}`)) return false;
+    return this.#mark(`${creditOf(tries, question, isOnce) === "earned" ? "right" : "wrong"}:${question}`);
   }
 
-  keepFirstAnswer(question: string, isRight: boolean): void {
-    this.#mark(`first:${question}`, String(this.firstAnswer(question) ?? isRight));
-  }
-
-  keepRight(question: string): void {
-    this.#mark(`right:${question}`);
-  }
-
-  // The mark outlasts the answer itself, which "Take it again" deletes.
-  keepWrong(question: string): void {
-    this.#mark(`wrong:${question}`);
-  }
-
-  #mark(name: string, value = ""): void {
+  #mark(name: string, value = ""): boolean {
+    if (this.#own(name) === value) return true;
     try {
       this.#begin();
       this.storage.setItem(this.#scope + name, value);
+      return true;
     } catch {
       // Storage is full: the attempt remembers the answer while the page is open.
+      return false;
     }
   }
 
@@ -172,7 +178,7 @@ export class EmbedAnswers implements Entries {
         if (name !== "questions") this.storage.setItem(this.#scope + name, value);
       }
     }
-    this.storage.setItem(`${this.#scope}questions`, this.began.join("\t"));
+    this.storage.setItem(`${this.#scope}questions`, this.attempt.began.join("\t"));
   }
 
   get #hasBegun(): boolean {
@@ -212,7 +218,7 @@ export class EmbedAnswers implements Entries {
   }
 
   #isOfSelfTest(key: string): boolean {
-    return this.#isSelfTest && key.startsWith(`${PREFIX}${this.#lesson}:`);
+    return this.#isSelfTest && key.startsWith(`${PREFIX}${this.attempt.lesson}:`);
   }
 
   #own(name: string): string | undefined {

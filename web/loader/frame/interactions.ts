@@ -3,22 +3,12 @@
 // Moodle's report has a column for each index, and interactions can't be read back. So a question's index is its place in
 // the attempt, and every session writes the same values to the same indices, from the attempt's state.
 
+import { triesAt } from "../attempt/attempt";
+import type { AnswerDetail } from "../generated";
 import { optionsOf } from "../islands/question";
-import type { Attempt } from "./attempt";
 import { type QuizFile, quizFiles } from "./attempt-page";
+import type { FrameAttempt } from "./frame-attempt";
 import { INTERACTIONS, type Values } from "./scorm-api";
-
-// What the page dispatches when an answer is checked.
-export interface Answer {
-  lesson: string;
-  question: string;
-  kind: string;
-  correct: boolean;
-  confidence: string;
-  option?: string;
-  options?: string[];
-  belief?: string;
-}
 
 // SCORM 1.2 keeps 255 characters, and `standIn` in scorm-api.ts adds one.
 const TEXT_MAX = 254;
@@ -26,7 +16,7 @@ const TEXT_MAX = 254;
 const KINDS_WITH_OPTIONS = ["choice", "happened", "schedule", "predict"];
 
 // What a response begins with. It's the same in both languages, and in any order of the options.
-export function responseCode({ kind, correct, option, options, belief }: Answer): string {
+export function responseCode({ kind, correct, option, options, belief }: AnswerDetail): string {
   if (correct) return "correct";
   const picked = options?.join("+") ?? option;
   if (picked !== undefined) return belief ?? `wrong/${picked}`;
@@ -37,7 +27,7 @@ export class Interactions {
   // The words of beliefs and options are in the quizzes' data.
   #files: QuizFile[] | undefined;
 
-  constructor(readonly attempt: Attempt) {}
+  constructor(readonly attempt: FrameAttempt) {}
 
   // If a file can't be loaded, its responses have only their codes.
   async loadWords(): Promise<void> {
@@ -48,21 +38,26 @@ export class Interactions {
     this.#files = results.flatMap((result) => (result.status === "fulfilled" ? [result.value] : []));
   }
 
+  // Releases before 0.1.3 kept no codes, so a question that was answered there never gets one.
+  get hasFirstAnswers(): boolean {
+    return this.attempt.began.some((question) => triesAt(this.attempt.tries, question)[0]?.given);
+  }
+
   values(): Values {
-    const { began, firstAnswers, hasNewAnswers } = this.attempt;
+    const { began, tries, newTries } = this.attempt;
     const values: Values = {};
     // Earlier answers wait for their words.
-    if (firstAnswers.size === 0 || !(this.#files || hasNewAnswers)) return values;
+    if (!this.hasFirstAnswers || !(this.#files || newTries.length > 0)) return values;
 
     for (const [index, question] of began.entries()) {
       const element = `${INTERACTIONS}${index}`;
       // An LMS takes no index before those below it, so an open question gets its id, too.
       values[`${element}.id`] = encodeURIComponent(question).slice(0, TEXT_MAX);
-      const first = firstAnswers.get(question);
-      if (!first) continue;
+      const [first] = triesAt(tries, question);
+      if (!first?.given) continue;
       // The response of a `choice` could only be one character.
       values[`${element}.type`] = "fill-in";
-      values[`${element}.student_response`] = this.#response(question, first.code);
+      values[`${element}.student_response`] = this.#response(question, first.given);
       values[`${element}.result`] = first.isRight ? "correct" : "wrong";
     }
     return values;
@@ -71,7 +66,8 @@ export class Interactions {
   #response(question: string, code: string): string {
     const file = this.#files?.find(({ quiz }) => quiz?.items.some(({ id }) => id === question));
     const options = file?.quiz.items.filter(({ id }) => id === question).flatMap(optionsOf);
-    const words = file?.beliefs?.[code]?.belief ?? options?.find(({ id }) => code === `wrong/${id}`)?.text;
+    const words =
+      file?.beliefs?.[code]?.belief ?? options?.find(({ choice }) => code === `wrong/${choice.id}`)?.choice.text;
     const line = words ? `${code}: ${words.replaceAll("`", "").replace(/\s+/g, " ").trim()}` : code;
     // Half an emoji would make Moodle's `encodeURIComponent` throw, in every commit.
     return line.slice(0, TEXT_MAX).replace(/[\ud800-\udbff]$/, "");

@@ -1,5 +1,4 @@
-// Warns an embed's author of an option's value that we don't know. Such a value keeps the effect that it always had,
-// because students have begun attempts under it.
+// Tells an embed's author of an option's value that we don't know.
 
 const KNOWN_VALUES = {
   attempts: ["first", "best"],
@@ -12,14 +11,19 @@ export type Option = keyof typeof KNOWN_VALUES;
 
 export const OPTIONS_WITH_VALUES = Object.keys(KNOWN_VALUES) as Option[];
 
-// `value` is null if the option isn't set.
-export function warnIfUnknown(option: Option, value: string | null, isChinese: boolean): void {
-  if (value === null || KNOWN_VALUES[option].includes(value)) return;
+// What to say about a value, unless it's known. `value` is null if the option isn't set.
+export function unknownValue(option: Option, value: string | null, isChinese: boolean): string | undefined {
+  if (value === null || KNOWN_VALUES[option].includes(value)) return undefined;
 
   const typed = `${option}=${JSON.stringify(value)}`;
   const known = KNOWN_VALUES[option].map((word) => `${option}="${word}"`);
-  if (isChinese) console.warn(`Fencelab不认识${typed}，已忽略。请写成${known.join("或")}。`);
-  else console.warn(`Fencelab doesn't know ${typed}, and ignores it. Write ${known.join(" or ")}.`);
+  if (isChinese) return `Fencelab不认识${typed}。请写成${known.join("或")}。`;
+  return `Fencelab doesn't know ${typed}. Write ${known.join(" or ")}.`;
+}
+
+export function warnIfUnknown(option: Option, value: string | null, isChinese: boolean): void {
+  const warning = unknownValue(option, value, isChinese);
+  if (warning) console.warn(warning);
 }
 
 // For the attributes whose case doesn't matter.

@@ -20,16 +20,17 @@ export function pageOf(address: string): string {
 }
 
 // A checksum, because the page's address may be private. In reveal.js, the hash only says which slide is shown.
-function placeIn({ document, location }: Window, content: string, number: number): string {
-  const isDeck = document.querySelector(".reveal > .slides") !== null;
-  const address = isDeck ? location.href.replace(/#.*/, "") : location.href;
-  return checksum(JSON.stringify([pageOf(address), content, number]));
+function placeIn({ document, location }: Window, content: string, number: number, readsQuery = true): string {
+  const address = new URL(location.href);
+  if (document.querySelector(".reveal > .slides")) address.hash = "";
+  if (!readsQuery) address.search = "";
+  return checksum(JSON.stringify([pageOf(address.href), content, number]));
 }
 
 // A place that no other element on this page has, and that this one gets again on each visit.
-export function takePlace(content: string): string {
+export function takePlace(content: string, { readsQuery = true } = {}): string {
   for (let number = 0; ; number += 1) {
-    const place = placeIn(window, content, number);
+    const place = placeIn(window, content, number, readsQuery);
     if (taken.has(place)) continue;
     taken.add(place);
     return place;

@@ -12,7 +12,7 @@ export class Backup {
   readonly #key: string;
   readonly #storage: Storage | undefined;
 
-  // Make it before `Attempt.restore` replaces the page's storage. Without a student's id it keeps nothing, because the
+  // Make it before `HostState.restore` replaces the page's storage. Without a student's id it keeps nothing, because the
   // next student at this browser would get the answers.
   constructor(student: string, lesson: string) {
     // The path tells one course's copy of a lesson from another's. The prefix keeps it out of progress files.

@@ -1,7 +1,7 @@
 // A lesson's session in an LMS: restores the student's answers, and saves each new one until the LMS has it.
 
 import type { Tools } from "../page/notes";
-import type { Attempt } from "./attempt";
+import type { HostState } from "./host-state";
 import { Interactions } from "./interactions";
 import { EXIT, hasGoneOffline, isReachable, isStandIn, type Lms, SCORE, STATE, STATUS, type Values } from "./scorm-api";
 import { Backup } from "./scorm-backup";
@@ -13,11 +13,12 @@ const RETRY_MS = 4_000;
 const isStarted = (status: string): boolean => status !== "" && status !== "not attempted";
 const isFinished = (status: string): boolean => ["completed", "passed", "failed"].includes(status);
 
-// Returns what to call after each answer.
-export function connectScorm(lms: Lms, attempt: Attempt, visit: Visit, tools: Tools): () => void {
+// Calls `onChange` when another tab has changed the attempt. Returns what to call after each answer.
+export function connectScorm(lms: Lms, state: HostState, onChange: () => void, visit: Visit, tools: Tools): () => void {
+  const { attempt } = state;
   lms.initialize();
   const backup = new Backup(lms.get("cmi.core.student_id"), attempt.lesson);
-  attempt.restore(lms.get(STATE));
+  state.restore(lms.get(STATE));
   const say = gradeNote(tools);
   // The browser's "Back" may bring back a page whose session has ended.
   addEventListener("pageshow", ({ persisted }) => {
@@ -31,16 +32,23 @@ export function connectScorm(lms: Lms, attempt: Attempt, visit: Visit, tools: To
   }
   // Around an embed, the interactions are those of the host's own questions.
   const interactions = visit.embedded === "" && lms.hasInteractions() ? new Interactions(attempt) : undefined;
-  const session = new GradedSession(lms, attempt, interactions, backup, say);
+  const session = new GradedSession(lms, state, interactions, backup, say);
   session.start();
+  // Otherwise the tab with fewer answers would overwrite the other's score. The LMS's page in this tab has to hear of
+  // them too, since it hands its own copy to a frame that is loaded again.
+  backup.onOtherTab((text) => {
+    const { hasGained, isBehind } = state.restore(text);
+    if (hasGained || isBehind) session.save();
+    onChange();
+  });
   return () => session.save();
 }
 
 class GradedSession {
   // What the LMS had at the launch. The grade never falls below it, even if the state is damaged or the questions changed.
   readonly #launch: { score: string; status: string };
-  // The attempt's progress that this grade stands for. None if the LMS has no grade, or only its stand-in.
-  readonly #gradedProgress: number | undefined;
+  // The credits that this grade stands for. None if the LMS has no grade, or only its stand-in.
+  readonly #gradedCredits: string | undefined;
   // The last status that is known to have arrived.
   #status: string;
   // Counts answers and failures. Everything is saved once a commit has arrived with none of them in between.
@@ -50,7 +58,7 @@ class GradedSession {
 
   constructor(
     readonly lms: Lms,
-    readonly attempt: Attempt,
+    readonly state: HostState,
     readonly interactions: Interactions | undefined,
     readonly backup: Backup,
     readonly say: (message?: Message) => void,
@@ -58,19 +66,17 @@ class GradedSession {
     this.#status = lms.get(STATUS);
     this.#launch = { score: lms.get(SCORE), status: this.#status };
     const hasGrade = this.#launch.score !== "" && isStarted(this.#status) && !isStandIn(lms.get(STATE));
-    this.#gradedProgress = hasGrade ? attempt.progress : undefined;
+    this.#gradedCredits = hasGrade ? JSON.stringify(state.attempt.credits) : undefined;
   }
 
   start(): void {
-    const { lms, attempt, backup } = this;
+    const { lms, state, backup } = this;
     // A state is saved again for this version of the lesson, since the next one may have nothing in common with the last.
-    const launchState = attempt.isForOtherVersion(lms.get(STATE)) ? lms.get(STATE) : attempt.state();
+    const launchState = state.isForOtherVersion(lms.get(STATE)) ? lms.get(STATE) : state.text();
     lms.markSent({ [STATE]: launchState, [SCORE]: this.#launch.score, [STATUS]: this.#status });
     const isSamePlayer = backup.read()?.playerId === lms.playerId;
     this.#restoreBackup(isSamePlayer);
     void this.#reportEarlierAnswers(isSamePlayer);
-    // Otherwise the tab with fewer answers would overwrite the other's score.
-    backup.onOtherTab((state) => attempt.restore(state));
     addEventListener("online", () => {
       if (this.#isUnsaved) this.save();
     });
@@ -101,7 +107,7 @@ class GradedSession {
     const unsent = this.backup.read();
     // If the LMS's record is gone, this is a new attempt, which starts empty.
     if (!unsent || (unsent.isStarted && !isStarted(this.#status))) return;
-    this.attempt.restore(unsent.state);
+    this.state.restore(unsent.state);
     // Only this frame was loaded again, so the interface answers with what it was told, not with what its server has.
     if (isSamePlayer) this.lms.markUnsent(this.#values());
   }
@@ -110,7 +116,7 @@ class GradedSession {
   async #reportEarlierAnswers(isSamePlayer: boolean): Promise<void> {
     if (!this.interactions) return;
     await this.interactions.loadWords();
-    if (this.attempt.firstAnswers.size === 0) return;
+    if (!this.interactions.hasFirstAnswers) return;
 
     if (isSamePlayer) {
       const values = this.interactions.values();
@@ -140,26 +146,27 @@ class GradedSession {
 
   #backUp(): boolean {
     return this.backup.write({
-      state: this.attempt.state(),
+      state: this.state.text(),
       isStarted: isStarted(this.#status),
       playerId: this.lms.playerId,
     });
   }
 
   #values(): Values & { [STATUS]: string } {
-    const { score, isComplete, progress, hasNewAnswers } = this.attempt;
+    const { credits, newTries } = this.state.attempt;
+    const { score, answered, complete } = this.state.attempt.score;
     // Only an answer changes a grade, even if the lesson has lost questions since.
-    const isAsGraded = !hasNewAnswers && progress === this.#gradedProgress;
+    const isAsGraded = newTries.length === 0 && JSON.stringify(credits) === this.#gradedCredits;
     // Without a status, the LMS takes the lesson for completed as soon as it's closed.
-    const reached = isComplete ? "completed" : "incomplete";
+    const reached = complete ? "completed" : "incomplete";
     const status = isAsGraded || isFinished(this.#launch.status) ? this.#launch.status : reached;
     const values = {
       ...this.interactions?.values(),
-      [STATE]: this.attempt.state(),
+      [STATE]: this.state.text(),
       [EXIT]: "suspend",
       [STATUS]: status,
     };
-    if (score === undefined) return values;
+    if (answered === 0) return values;
     const earned = isAsGraded ? 0 : Math.round(100 * score);
     const best = Math.max(earned, Number(this.#launch.score) || 0);
     return { "cmi.core.score.min": "0", "cmi.core.score.max": "100", [SCORE]: String(best), ...values };

@@ -5,7 +5,7 @@ import { linkToFigure } from "../page/link-to-figure";
 import type { Lang, Tools } from "../page/notes";
 import { save } from "../page/save";
 import { offerChecks } from "../sql/checks";
-import { type Change, type Draft, fromHash, isLink, keepInAddress, toHash } from "../sql/draft";
+import { type Draft, fromHash, isLink, keepInAddress, toHash } from "../sql/draft";
 import type { Island } from "./island";
 import type { Lab } from "./lab-module";
 import type { Mount } from "./level";
@@ -95,6 +95,9 @@ function mount(
 }
 
 // Brings the address up to date.
+// How the script on the page has come about.
+type Change = GlobalEventHandlersEventMap["fencelab-sql-draft"]["detail"]["change"];
+
 function follow(change: Change, draft: Draft, isSaved: boolean): void {
   if (change === "loaded") return;
   if (change === "opened") {

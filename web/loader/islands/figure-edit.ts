@@ -1,14 +1,5 @@
 // What a figure and its editor pass to each other (web/playground/src/islands/lab/figure_editor/figure_story.rs).
 
-export interface FigureState {
-  text: string;
-  // Whether the reader has edited the text, and not only used the figure's controls.
-  isRetold: boolean;
-  slider?: [kind: string, line: number];
-  // What the editor had when it was closed, if a figure can't show that.
-  typed?: string;
-}
-
 // A window that's lower than this can't show the picture and the text at their full size.
 const LOW_WINDOW = 520;
 

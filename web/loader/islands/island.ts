@@ -1,6 +1,7 @@
 // Islands, the interactive parts of a page: each wakes up when it comes near the view.
 
 import { loadEditorFor } from "../editor/load";
+import type { FigureState } from "../generated";
 import type { Assumptions } from "../link/assumptions";
 import type { State } from "../link/codec";
 import { button, failure, langOf, note, type Lang } from "../page/notes";
@@ -8,7 +9,6 @@ import { styled } from "../page/styled";
 import { keepForReload, keptForReload } from "./reload-assumptions";
 import { focusOn, keepQuestion, scrollTo } from "../page/view";
 import { readSteps } from "./case-steps";
-import type { FigureState } from "./figure-edit";
 import { isProgram, load, settled, type Part, type Parts } from "./modules";
 import { failedStartNote, hasStopped, stoppedNote, watch } from "./stopped";
 import { sectionOf } from "./to-lab";

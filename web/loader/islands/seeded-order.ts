@@ -1,6 +1,6 @@
 // Shuffles, so that the same seed always gives the same order.
 
-import type { Choice, Question } from "./question";
+import type { Choice, Question } from "../generated";
 
 export function inSeededOrder<Item>(items: Item[], name: (item: Item) => string, seed: string): Item[] {
   const rank = (item: Item): number => {

@@ -1,7 +1,7 @@
 // Gives each reader their own order of choices. The first picture gets it as soon as the page's script runs, and the
 // quiz when it wakes up, so nothing moves then.
 
-import type { Question } from "./question";
+import type { Question } from "../generated";
 import { inSeededOrder, withSeededOptions } from "./seeded-order";
 
 // Of an exercise: its start, and then its options.

@@ -60,7 +60,8 @@ export function followChangedLessons(lessons: LessonFingerprints): void {
     }
     // Until then, what that tab stores has ids that mean other questions here.
     const hideOtherVersion = (event: StorageEvent): void => {
-      if (event.key?.includes(`${PREFIX}${lesson}:`) && !isOurs()) event.stopImmediatePropagation();
+      const isOfLesson = [`${PREFIX}${lesson}:`, JSON.stringify(lesson)].some((part) => event.key?.includes(part));
+      if (isOfLesson && !isOurs()) event.stopImmediatePropagation();
     };
     addEventListener("storage", hideOtherVersion, { capture: true });
   }

@@ -8,9 +8,6 @@ export interface Draft {
   shortPauses: boolean;
 }
 
-// How the script on the page has come about: `Change` in web/playground/src/islands/check_sql/state.rs.
-export type Change = "loaded" | "edited" | "replaced" | "opened" | "left";
-
 const LINK = "#sql1.";
 
 // Changes to a link's script go into the address, so that a reload shows them.

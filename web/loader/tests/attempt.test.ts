@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { Attempt, type Questions } from "../frame/attempt";
+import type { Questions } from "../frame/frame-attempt";
 import { pack } from "../link/codec";
 import { blockStorage, FakeBrowser } from "./fake-browser";
+import { FakeFrame } from "./fake-frame";
 
 const QUESTIONS: Questions = { current: ["a", "b", "c", "d"], spare: [], once: [] };
 const FIRST_COUNTS = { once: QUESTIONS.current };
@@ -12,23 +13,23 @@ const PREFIX = "fencelab:1:locks:";
 const LEVEL_KEY = "fencelab:1:level:seat";
 
 // An attempt on a new page, which hasn't heard from an LMS or a host.
-function open(questions: Partial<Questions> = {}, browser = new FakeBrowser(), lesson = "locks"): Attempt {
+function open(questions: Partial<Questions> = {}, browser = new FakeBrowser(), lesson = "locks"): FakeFrame {
   browser.loadPage();
-  return new Attempt(lesson, { ...QUESTIONS, ...questions });
+  return new FakeFrame(lesson, { ...QUESTIONS, ...questions });
 }
 
 // An attempt that goes on in another browser. The state of a new attempt is empty.
-function resume(state: string, questions: Partial<Questions> = {}, lesson = "locks"): Attempt {
+function resume(state: string, questions: Partial<Questions> = {}, lesson = "locks"): FakeFrame {
   const attempt = open(questions, new FakeBrowser(), lesson);
   attempt.restore(state);
   return attempt;
 }
 
-function answerRight(attempt: Attempt, ...questions: string[]): void {
+function answerRight(attempt: FakeFrame, ...questions: string[]): void {
   for (const question of questions) attempt.record(question, true, "correct");
 }
 
-function answerWrong(attempt: Attempt, ...questions: string[]): void {
+function answerWrong(attempt: FakeFrame, ...questions: string[]): void {
   for (const question of questions) attempt.record(question, false, "wrong");
 }
 
@@ -49,11 +50,9 @@ function noise(seed: string, length: number): string {
 test("the score is the share of right answers among all questions, and there's none before the first answer", () => {
   const attempt = open();
   assert.equal(attempt.score, undefined);
-  assert.equal(attempt.hasNewAnswers, false);
 
   answerWrong(attempt, "a");
   assert.equal(attempt.score, 0);
-  assert.equal(attempt.hasNewAnswers, true);
 
   answerRight(attempt, "b", "b");
   assert.equal(attempt.score, 1 / 4);
@@ -72,10 +71,10 @@ test("a retry can put an answer right, and a later mistake takes nothing away", 
 test("an attempt is complete when each question has an answer, right or wrong", () => {
   const attempt = open();
   answerRight(attempt, "a", "b", "c");
-  assert.equal(attempt.isComplete, false);
+  assert.equal(attempt.summary.complete, false);
 
   answerWrong(attempt, "d");
-  assert.equal(attempt.isComplete, true);
+  assert.equal(attempt.summary.complete, true);
 });
 
 test("an answer to a prediction or a spare question gives no score, and isn't reported", () => {
@@ -98,13 +97,20 @@ test("where the first answer counts, a retry changes nothing, but other question
   assert.equal(attempt.score, 2 / 4);
 });
 
-test("with blocked storage, the first answer counts while the page is open", () => {
+test("with blocked storage, the first answer counts while the page is open, and only a host makes that trusted", () => {
   const attempt = open(FIRST_COUNTS);
   blockStorage();
   answerWrong(attempt, "a");
   answerRight(attempt, "a", "b");
   assert.equal(attempt.score, 1 / 4);
-  assert.equal(resume(attempt.state(), FIRST_COUNTS).score, 1 / 4);
+  assert.equal(attempt.summary.trusted, false);
+  assert.deepEqual(resume(attempt.state(), FIRST_COUNTS).summary, {
+    score: 1 / 4,
+    questions: 4,
+    answered: 2,
+    complete: false,
+  });
+  assert.equal(open().summary.trusted, undefined);
 });
 
 test("a wrong first answer stays final in a later session", () => {
@@ -142,8 +148,8 @@ test("an attempt keeps the questions that it began with, in their order, also in
 
   answerRight(attempt, "spare");
   assert.equal(attempt.score, 1);
-  assert.equal(attempt.isComplete, true);
-  assert.deepEqual(resume(attempt.state()).began, began);
+  assert.equal(attempt.summary.complete, true);
+  assert.deepEqual(resume(attempt.state()).attempt.began, began);
 });
 
 test("an attempt without an answer gets today's questions", () => {
@@ -170,14 +176,14 @@ test("a deleted question isn't asked, and counts only if it was answered right",
 
   answerRight(attempt, "a");
   assert.equal(attempt.score, 1);
-  assert.equal(attempt.isComplete, true);
+  assert.equal(attempt.summary.complete, true);
 });
 
 test("where first answers count, a wrong answer to a deleted question counts too", () => {
   const attempt = resume(WITH_DELETED, FIRST_COUNTS);
   answerRight(attempt, "a");
   assert.equal(attempt.score, 2 / 3);
-  assert.equal(attempt.isComplete, true);
+  assert.equal(attempt.summary.complete, true);
 });
 
 const SCOPE_IN_V1 = ["counter-with-the-lock", "sequence-after-a-crash", "after-the-backup"];
@@ -193,7 +199,7 @@ test("in an author's lesson, even one named like ours, it gets today's questions
   const state = stateOf({ answered: ["a", "spare", "prediction"], right: ["spare"] });
   for (const lesson of ["locks", "05-scope"]) {
     const attempt = resume(state, { spare: ["spare", ...SCOPE_IN_V1] }, lesson);
-    assert.deepEqual(attempt.began, [...QUESTIONS.current, "spare"]);
+    assert.deepEqual(attempt.attempt.began, [...QUESTIONS.current, "spare"]);
   }
 });
 
@@ -210,7 +216,7 @@ test("a state brings back the score, the first answers, and the work in the less
   assert.equal(after.score, 1 / 4);
   assert.deepEqual(after.firstAnswers, before.firstAnswers);
   assert.deepEqual({ ...localStorage }, work);
-  assert.equal(after.hasNewAnswers, false);
+  assert.deepEqual(after.attempt.newTries, []);
 });
 
 test("a state has no cards, no other lessons and no texts for Undo", () => {
@@ -244,11 +250,13 @@ test("a wrong answer in a state that comes late takes nothing away where the bes
   assert.equal(attempt.score, 1 / 4);
 });
 
-test("the first answers of a state that comes late replace those on the page", () => {
+test("the first answers of a state that comes late replace those on the page", (context) => {
+  const clock = context.mock.method(Date, "now", () => 1_000);
   const earlier = resume("", FIRST_COUNTS);
   answerWrong(earlier, "a");
   const state = earlier.state();
 
+  clock.mock.restore();
   const attempt = open(FIRST_COUNTS);
   answerRight(attempt, "a", "b");
   attempt.restore(state);
@@ -272,16 +280,20 @@ test("a level in a state that comes late replaces the play on the page only if i
   }
 });
 
-test("progress grows only if a state brings a new answer, or puts one right", () => {
+test("a state says whether it brings a credit, and whether it lacks one", () => {
   const wrong = stateOf({ answered: ["a"], right: [] });
-  const attempt = resume(wrong);
-  assert.equal(attempt.progress, 1);
+  const { host } = resume(wrong);
+  assert.deepEqual(host.restore(wrong), { hasGained: false, isBehind: false });
+  assert.deepEqual(host.restore(stateOf({ answered: ["a"], right: ["a"] })), { hasGained: true, isBehind: false });
+  assert.deepEqual(host.restore(wrong), { hasGained: false, isBehind: true });
+  assert.deepEqual(host.restore(""), { hasGained: false, isBehind: true });
+});
 
-  attempt.restore(wrong);
-  assert.equal(attempt.progress, 1);
-
-  attempt.restore(stateOf({ answered: ["a"], right: ["a"] }));
-  assert.equal(attempt.progress, 2);
+test("a point that was earned where the best answer counted stays where the first one does", () => {
+  const best = resume("");
+  answerWrong(best, "a");
+  answerRight(best, "a");
+  assert.equal(resume(best.state(), FIRST_COUNTS).score, 1 / 4);
 });
 
 test("a damaged or foreign state is ignored", () => {

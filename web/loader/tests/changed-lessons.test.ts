@@ -2,14 +2,13 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import { Attempt } from "../frame/attempt";
 import { STATE_MAX } from "../frame/attempt-state";
-import { EmbedAnswers } from "../frame/embed-answers";
 import { followChangedLessons } from "../page/changed-lessons";
 import type { Fingerprint } from "../page/fingerprints";
 import { answerKey, cards, PREFIX, stored } from "../page/kept";
 import { Renaming } from "../page/renaming";
 import { FakeBrowser } from "./fake-browser";
+import { FakeFrame } from "./fake-frame";
 
 const LESSON = "locks";
 
@@ -53,7 +52,7 @@ function visit(browser: FakeBrowser, lesson: Written[]): (() => void)[] {
 
 const save = (id: string, given: string): void => localStorage.setItem(answerKey(LESSON, id), `${given}\t`);
 const given = (id: string): string | undefined => stored(answerKey(LESSON, id))?.split("\t")[0];
-const rightIn = ({ summary }: Attempt): number => Math.round(summary.score * summary.questions);
+const rightIn = ({ summary }: FakeFrame): number => Math.round(summary.score * summary.questions);
 
 function questionsOf(lesson: Written[]) {
   const current = lesson.map((one) => questionId(lesson, one));
@@ -67,12 +66,11 @@ function onSite(): Carrier {
 
 function inEmbed(): Carrier {
   const browser = new FakeBrowser();
-  let attempt: Attempt;
+  let attempt: FakeFrame;
   return {
     open(lesson) {
       visit(browser, lesson);
-      const questions = questionsOf(lesson);
-      attempt = new Attempt(LESSON, questions, EmbedAnswers.install(`${LESSON}/`, LESSON, questions));
+      attempt = new FakeFrame(LESSON, questionsOf(lesson), { page: `${LESSON}/` });
     },
     answer(id, given, isRight) {
       save(id, given);
@@ -82,17 +80,17 @@ function inEmbed(): Carrier {
   };
 }
 
-function resume(state: string, lesson: Written[], firstSeen = lesson): Attempt {
+function resume(state: string, lesson: Written[], firstSeen = lesson): FakeFrame {
   new FakeBrowser().loadPage();
   const versions = { current: fingerprints(lesson), firstSeen: fingerprints(firstSeen) };
-  const attempt = new Attempt(LESSON, questionsOf(lesson), undefined, versions);
+  const attempt = new FakeFrame(LESSON, questionsOf(lesson), { versions });
   attempt.restore(state);
   return attempt;
 }
 
 // Each visit is from another browser.
 function inLms(): Carrier {
-  let attempt: Attempt | undefined;
+  let attempt: FakeFrame | undefined;
   return {
     open(lesson) {
       attempt = resume(attempt?.state() ?? "", lesson);
@@ -192,7 +190,7 @@ test("an attempt asks a reworded question anew, wherever it has moved, unless it
   assert.deepEqual([first.asked, first.score], [["locks-q4", "locks-q5"], 1 / 4]);
 
   const versions = { current: fingerprints(reworded), firstSeen: [] };
-  const best = new Attempt(LESSON, { ...questionsOf(reworded), once: [] }, undefined, versions);
+  const best = new FakeFrame(LESSON, { ...questionsOf(reworded), once: [] }, { versions });
   best.restore(attempt.state());
   assert.deepEqual([best.asked, best.score], [["locks-q3", "locks-q4", "locks-q5"], 1 / 4]);
 
@@ -223,10 +221,10 @@ test("answers from before fingerprints go by their positions once", () => {
   assert.deepEqual([given("locks-q1"), given("locks-q2")], [undefined, "b"]);
 
   new FakeBrowser().loadPage();
-  const released = new Attempt(LESSON, questionsOf(lesson));
+  const released = new FakeFrame(LESSON, questionsOf(lesson));
   released.record("locks-q1", false, "wrong/b");
   const attempt = resume(released.state(), changed, lesson);
-  assert.ok(attempt.isForOtherVersion(released.state()) && !attempt.isForOtherVersion(attempt.state()));
+  assert.ok(attempt.host.isForOtherVersion(released.state()) && !attempt.host.isForOtherVersion(attempt.state()));
   assert.deepEqual([...attempt.firstAnswers], [["locks-q2", { isRight: false, code: "wrong/b" }]]);
 });
 

@@ -1,9 +1,9 @@
 // What an embed keeps in the browser, what it shares with the site, and how that's scored.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Attempt } from "../frame/attempt";
-import { EmbedAnswers } from "../frame/embed-answers";
+import type { EmbedAnswers } from "../frame/embed-answers";
 import { blockStorage, FakeBrowser, type PageOptions, setLocalStorage } from "./fake-browser";
+import { FakeFrame } from "./fake-frame";
 
 const ANSWER = "fencelab:1:locks:quiz:a";
 const TEXT = "fencelab:1:locks:a";
@@ -19,7 +19,8 @@ interface EmbedOptions extends PageOptions {
 
 interface Embed {
   answers: EmbedAnswers;
-  attempt: Attempt;
+  attempt: FakeFrame;
+  began: string[];
 }
 
 // Loads an embed. From then on, `localStorage` is what its islands see.
@@ -27,9 +28,9 @@ function open(browser: FakeBrowser, options: EmbedOptions = {}): Embed {
   const { lesson = "locks", page = `${lesson}/`, current = CURRENT, spare = [] } = options;
   const questions = { current, spare, once: options.firstCounts ? current : [] };
   browser.loadPage(options);
-  const answers = EmbedAnswers.install(page, lesson, questions);
-  assert.ok(answers);
-  return { answers, attempt: new Attempt(lesson, questions, answers) };
+  const attempt = new FakeFrame(lesson, questions, { page });
+  assert.ok(attempt.inBrowser);
+  return { answers: attempt.inBrowser, attempt, began: attempt.attempt.began };
 }
 
 // The key of an embed's own entry up to 841fec2e. Readers' browsers have such keys, so their form can't change.
@@ -126,9 +127,9 @@ test("another host, another page and another way to count each get their own ans
   attempt.record("a", true, "correct");
 
   for (const other of [{ host: "https://blog.example" }, { page: "embed/locks/a/" }, { firstCounts: true }]) {
-    const { answers } = open(browser, other);
+    const { summary } = open(browser, other).attempt;
     assert.equal(localStorage.getItem(ANSWER), null, JSON.stringify(other));
-    assert.equal(answers.wasRight("a"), false, JSON.stringify(other));
+    assert.equal(summary.answered, 0, JSON.stringify(other));
   }
 });
 
@@ -320,7 +321,7 @@ test("a host's state replaces the questions and the right answers that the brows
   attempt.record("level-seat", true, "correct");
   assert.deepEqual(attempt.asked, CURRENT);
   assert.equal(attempt.score, 1 / 2);
-  assert.equal(open(browser).answers.wasRight("level-seat"), false);
+  assert.ok(!Object.keys(browser.storage).some((key) => key.endsWith("right:level-seat")));
 });
 
 test("the browser's questions stay if one was answered before the host's empty state came", () => {
@@ -337,16 +338,16 @@ test("an attempt keeps its questions from the first saved work on", () => {
   const changed = { current: ["new"], spare: CURRENT };
   open(browser);
   localStorage.removeItem(ANSWER);
-  assert.deepEqual(open(browser, changed).answers.began, ["new"]);
+  assert.deepEqual(open(browser, changed).began, ["new"]);
 
   open(browser);
   localStorage.setItem(TEXT, "half a timeline");
-  assert.deepEqual(open(browser, changed).answers.began, CURRENT);
+  assert.deepEqual(open(browser, changed).began, CURRENT);
 });
 
 test("an attempt whose questions were all deleted starts again with today's", () => {
   const browser = new FakeBrowser({ [embedKey("questions")]: "gone\tgone-too" });
-  assert.deepEqual(open(browser).answers.began, CURRENT);
+  assert.deepEqual(open(browser).began, CURRENT);
 });
 
 // Attempts from before they listed their questions
@@ -358,39 +359,39 @@ test("an unlisted attempt gets today's questions, and the spare ones with an ans
     [embedKey("right:right")]: "",
     "fencelab:1:locks:quiz:on-site": "site",
   });
-  const { answers } = open(browser, { spare: ["answered", "edited", "right", "on-site", "untouched"] });
-  assert.deepEqual(answers.began, [...CURRENT, "answered", "edited", "right"]);
+  const { began } = open(browser, { spare: ["answered", "edited", "right", "on-site", "untouched"] });
+  assert.deepEqual(began, [...CURRENT, "answered", "edited", "right"]);
 });
 
 test("an unlisted attempt at our lesson gets the questions that the lesson had then", () => {
   const options = { lesson: "03-token", spare: ["upside-down", "level-price"], isOurLesson: true };
-  assert.deepEqual(open(new FakeBrowser(), options).answers.began, CURRENT);
+  assert.deepEqual(open(new FakeBrowser(), options).began, CURRENT);
 
   const browser = new FakeBrowser({ [embedKey("right:upside-down", options)]: "" });
-  assert.deepEqual(open(browser, options).answers.began, ["upside-down", "level-price"]);
-  assert.deepEqual(open(browser, { ...options, isOurLesson: false }).answers.began, [...CURRENT, "upside-down"]);
+  assert.deepEqual(open(browser, options).began, ["upside-down", "level-price"]);
+  assert.deepEqual(open(browser, { ...options, isOurLesson: false }).began, [...CURRENT, "upside-down"]);
 });
 
 test("an unlisted attempt keeps its questions when “Try again” deletes its only answer", () => {
   const browser = new FakeBrowser({ [embedKey("fencelab:1:locks:quiz:spare")]: "wrong" });
   open(browser, { spare: ["spare"] });
   localStorage.removeItem("fencelab:1:locks:quiz:spare");
-  assert.deepEqual(open(browser, { spare: ["spare"] }).answers.began, [...CURRENT, "spare"]);
+  assert.deepEqual(open(browser, { spare: ["spare"] }).began, [...CURRENT, "spare"]);
 });
 
 const FIRST_ANSWER = { "fencelab:first:locks:spare": "false" };
 
 test("a first answer alone shows an unlisted attempt, but only where first answers count", () => {
   const browser = new FakeBrowser(FIRST_ANSWER);
-  assert.deepEqual(open(browser, { spare: ["spare"], firstCounts: true }).answers.began, [...CURRENT, "spare"]);
-  assert.deepEqual(open(browser, { spare: ["spare"] }).answers.began, CURRENT);
+  assert.deepEqual(open(browser, { spare: ["spare"], firstCounts: true }).began, [...CURRENT, "spare"]);
+  assert.deepEqual(open(browser, { spare: ["spare"] }).began, CURRENT);
 });
 
 test("a first answer that was given in another embed starts no attempt", () => {
   const otherEmbed = 'fencelab:embed:["https://school.example","embed/locks/spare/","locks",true]:';
   for (const name of ["questions", "fencelab:1:locks:quiz:spare"]) {
     const browser = new FakeBrowser({ ...FIRST_ANSWER, [otherEmbed + name]: "spare" });
-    assert.deepEqual(open(browser, { spare: ["spare"], firstCounts: true }).answers.began, CURRENT, name);
+    assert.deepEqual(open(browser, { spare: ["spare"], firstCounts: true }).began, CURRENT, name);
   }
 });
 
@@ -400,7 +401,8 @@ test("an embed keeps no answers if storage is blocked or missing", () => {
   for (const breakStorage of [blockStorage, () => setLocalStorage(() => null)]) {
     new FakeBrowser().loadPage();
     breakStorage();
-    assert.equal(EmbedAnswers.install("locks/", "locks", { current: CURRENT, spare: [], once: [] }), undefined);
+    const frame = new FakeFrame("locks", { current: CURRENT, spare: [], once: CURRENT }, { page: "locks/" });
+    assert.deepEqual([frame.inBrowser, frame.summary.trusted], [undefined, false]);
   }
 });
 
@@ -412,4 +414,26 @@ test("with full storage, the island learns that its answer isn't saved, and the 
 
   attempt.record("a", true, "correct");
   assert.equal(attempt.score, 1 / 2);
+});
+
+test("a score of first answers isn't trusted once storage has had no room for one", () => {
+  const browser = new FakeBrowser();
+  const { attempt } = open(browser, FIRST);
+  attempt.record("a", true, "correct");
+  assert.equal(attempt.summary.trusted, undefined);
+
+  browser.storage.fillUp();
+  attempt.record("level-seat", true, "correct");
+  assert.equal(attempt.summary.trusted, false);
+});
+
+test("an answer that another tab has saved, and not yet marked, isn't taken for a wrong first one", () => {
+  const browser = new FakeBrowser();
+  const otherTab = open(browser, FIRST).attempt;
+  const { attempt } = open(browser, FIRST);
+  localStorage.setItem(ANSWER, "right");
+  otherTab.update();
+  attempt.record("a", true, "correct");
+  otherTab.update();
+  assert.equal(otherTab.score, 1 / 2);
 });

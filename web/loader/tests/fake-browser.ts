@@ -3,6 +3,7 @@
 // As in a browser, the entries are its own properties.
 class FakeStorage {
   #isFull = false;
+  #onChange: ((key: string, newValue: string | null) => void) | undefined;
 
   getItem(key: string): string | null {
     return Object.hasOwn(this, key) ? String(Reflect.get(this, key)) : null;
@@ -10,11 +11,17 @@ class FakeStorage {
 
   setItem(key: string, value: string): void {
     if (this.#isFull) throw new DOMException("Storage is full.", "QuotaExceededError");
+    if (this.getItem(key) !== value) this.#onChange?.(key, value);
     Reflect.set(this, key, value);
   }
 
   removeItem(key: string): void {
+    if (this.getItem(key) !== null) this.#onChange?.(key, null);
     Reflect.deleteProperty(this, key);
+  }
+
+  watch(onChange: (key: string, newValue: string | null) => void): void {
+    this.#onChange = onChange;
   }
 
   fillUp(): void {

@@ -12,8 +12,8 @@ test("only an unknown value gets a warning, which has the right one", (context) 
   assert.deepEqual(
     warn.mock.calls.map((call) => call.arguments[0]),
     [
-      `Fencelab doesn't know attempts="First", and ignores it. Write attempts="first" or attempts="best".`,
-      'Fencelab不认识verdict="hide"，已忽略。请写成verdict="hidden"。',
+      `Fencelab doesn't know attempts="First". Write attempts="first" or attempts="best".`,
+      'Fencelab不认识verdict="hide"。请写成verdict="hidden"。',
     ],
   );
 });

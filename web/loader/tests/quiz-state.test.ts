@@ -1,45 +1,35 @@
 // What <fencelab-quiz> shows and scores after its `state` is restored, however the quiz has changed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { QuizAttempt } from "../../npm/element/quiz/attempt";
-import { optionsOf, type Question } from "../islands/question";
-
-// Each text is a stem and its options, as in "Who?: lock *nobody". Ids go by the order.
-function quiz(...texts: string[]): Question[] {
-  return texts.map((text, number) => {
-    const [stem = "", options = ""] = text.split(": ");
-    const marked = options.split(" ").map((option, place) => ({
-      choice: { id: "abcd".charAt(place), text: option.replace("*", ""), belief: null },
-      key: { marked: option.startsWith("*") },
-    }));
-    return { id: `q${number + 1}`, stem, kind: { choose: { options: marked } } };
-  });
-}
+import { QuizAttempt } from "../../npm/element/quiz/quiz-attempt";
+import { scoreOf } from "../attempt/attempt";
+import type { Question } from "../generated";
+import { optionsOf } from "../islands/question";
+import { answerEvent, isRight, quiz } from "./fake-quiz";
 
 const WHO = "Who?: lock *nobody store";
 const WHEN = "When?: *late never";
 
 // The state after these options of the first question. "?" is "I don't know".
 function stateAfter(options: string, questions = quiz(WHO), earlier = ""): string {
-  const attempt = restored(earlier);
-  for (const option of options) {
-    attempt.record(questions, { question: "q1", correct: false, ...(option === "?" ? {} : { option }) });
-  }
+  const attempt = restored(earlier, questions);
+  for (const option of options) attempt.record(answerEvent("q1", option === "?" ? {} : { option }));
   return attempt.state;
 }
 
-function restored(state: string): QuizAttempt {
+function restored(state: string, questions = quiz(WHO)): QuizAttempt {
   const attempt = new QuizAttempt();
   assert.ok(attempt.restore(state));
+  attempt.open({ questions, isRight });
   return attempt;
 }
 
 // The answers that are shown and the number that count as right, where the first answer counts and where the best does.
 function opened(state: string, questions: Question[]): string[] {
-  const attempt = restored(state);
+  const attempt = restored(state, questions);
   return [true, false].map((firstCounts) => {
-    const shown = attempt.shown(questions, firstCounts);
-    const { score, answered } = attempt.score(questions, firstCounts);
+    const shown = attempt.shown(firstCounts);
+    const { score, answered } = scoreOf(attempt.credits(firstCounts));
     assert.equal(answered, shown.length);
     return [
       ...shown.map(({ question, options }) => question + (options.sort().join("") || "?")),
@@ -75,12 +65,12 @@ test("an answer to another question is dropped, whatever its ids and options", (
 test("a claim is another question with other code or other words, and an option with another verdict", () => {
   const claim = (code: string, says: string, agrees: boolean): Question[] =>
     quiz(WHO).map((question) => {
-      const options = optionsOf(question).map((choice) => ({
+      const options = optionsOf(question).map(({ choice }) => ({
         choice,
         agrees: choice.id === "b" && agrees,
-        is_right: choice.isMarked,
+        is_right: isRight(question, [choice.id]),
       }));
-      return { ...question, kind: { claim: { code, says, options } } };
+      return { ...question, kind: { claim: { code, says, options } } } as Question;
     });
   const state = stateAfter("b", claim("a < b", "Safe.", true));
   assert.deepEqual(opened(state, claim("a < b", "Safe.", true)), ["q1b 1", "q1b 1"]);
@@ -110,8 +100,8 @@ test("an answer comes back with its question, even if the reader has answered an
 test("ticks are right if all of them are, by today's keys", () => {
   const two = quiz("Which?: *lock nobody *store");
   const ticked = (...tries: string[]): string => {
-    const attempt = restored("");
-    for (const ids of tries) attempt.record(two, { question: "q1", correct: false, options: [...ids] });
+    const attempt = restored("", two);
+    for (const ids of tries) attempt.record(answerEvent("q1", { options: [...ids] }));
     return attempt.state;
   };
   assert.deepEqual(opened(ticked("a", "abc", "ca"), two), ["q1a 0", "q1ac 1"]);
@@ -125,15 +115,15 @@ test("an exercise keeps the text that solved it, stays open after a miss, and is
     {
       id: "q1",
       stem: "Fix it.",
-      kind: { change: { timeline: "start", goal, solution: "", controls: { versions: [] } } },
-    },
+      kind: { change: { timeline: "start", goal } },
+    } as Question,
   ];
   const after = (texts: string[], goal = "safe"): unknown[] => {
-    const attempt = restored("");
-    for (const text of texts) attempt.record(exercise("safe"), { question: "q1", correct: text === "solved", text });
-    const again = restored(attempt.state);
-    const scores = [true, false].map((firstCounts) => again.score(exercise(goal), firstCounts).score);
-    return [...scores, ...again.shown(exercise(goal), true).map(({ text }) => text ?? "given up")];
+    const attempt = restored("", exercise("safe"));
+    for (const text of texts) attempt.record(answerEvent("q1", { correct: text === "solved", text }));
+    const again = restored(attempt.state, exercise(goal));
+    const scores = [true, false].map((firstCounts) => scoreOf(again.credits(firstCounts)).score);
+    return [...scores, ...again.shown(true).map(({ text }) => text ?? "given up")];
   };
   assert.deepEqual(after(["solved"]), [1, 1, "solved"]);
   assert.deepEqual(after(["other"]), [0, 0]);
@@ -148,6 +138,37 @@ test("a damaged state is refused, and changes nothing", () => {
   const damaged = [state.slice(0, -3), "null", "[]", state.replace(":2", ":3"), state.replace("tries", "trees")];
   for (const text of [...damaged, state.replace(/\[\{.*/, "[null]}")]) assert.equal(attempt.restore(text), false, text);
   assert.equal(attempt.state, state);
+});
+
+test("an older state takes no answer back, but `null` and another attempt's state do", () => {
+  const attempt = restored("");
+  const unbegun = attempt.state;
+  attempt.record(answerEvent("q1", { option: "a" }));
+  attempt.restore(unbegun);
+  assert.deepEqual(attempt.credits(true), { q1: "lost" });
+
+  attempt.restore(stateAfter("b"));
+  assert.deepEqual(attempt.credits(true), { q1: "earned" });
+  attempt.restore("");
+  assert.deepEqual(attempt.credits(true), { q1: "unanswered" });
+});
+
+test("a tab doesn't follow another page's attempt, one from before it was opened, or one that no page keeps", (context) => {
+  let now = 1_000;
+  context.mock.method(Date, "now", () => ++now);
+  const [answering, sameQuiz, otherPage] = [restored(""), restored(""), restored("")];
+  const unkept = new QuizAttempt();
+  unkept.open({ questions: quiz(WHO), isRight });
+  answering.record(answerEvent("q1", { option: "a" }));
+  const startedAgain = restored(answering.state);
+  startedAgain.restore("");
+
+  const tabs = [sameQuiz, otherPage, restored(""), startedAgain, unkept];
+  for (const tab of tabs) tab.follow(answering.copy, tab !== otherPage);
+  assert.deepEqual(
+    tabs.map(({ hasBegun }) => hasBegun),
+    [true, false, false, false, false],
+  );
 });
 
 // Pages have stored such texts, so this one never changes.

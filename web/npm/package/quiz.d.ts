@@ -32,6 +32,8 @@ export interface FencelabScore {
   answered: number;
   /** Whether that's all of them. */
   complete: boolean;
+  /** Only from a `<fencelab-figure>` that counts first answers and can't keep them: a reload lets its reader answer again. */
+  trusted?: false;
 }
 
 /** The element's events. Its own ones bubble. */
@@ -45,8 +47,8 @@ export interface FencelabQuiz extends HTMLElement {
   /** The quiz's Markdown. Another text starts a new attempt. */
   text: string;
   /**
-   * The attempt, as a text to save. Set it to restore that attempt, or to `null` to start again. Restored answers are
-   * scored by today's keys, and answers to other questions don't count.
+   * The attempt, as a text to save. Set it to restore that attempt, or to `null` to start again. An older text of the
+   * same attempt takes no answer back. Restored answers are scored by today's keys, and those to other questions don't count.
    */
   get state(): string;
   set state(state: string | null | undefined);

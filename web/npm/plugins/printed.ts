@@ -1,7 +1,8 @@
 // Lays out a quiz for readers without scripts, in the page's own font and colours.
 
 import type { Element, ElementContent } from "hast";
-import type { Passage, PrintedQuestion, Span } from "../element/quiz/reading";
+import type { Passage, Span } from "../../loader/generated";
+import type { PrintedQuestion } from "../element/quiz/reading";
 import { element } from "./hast";
 
 const LINE = "1px solid #8888";

@@ -92,5 +92,12 @@ test("all kinds share one score, one state and a total", async () => {
   assert.equal(await restored.locator("[data-item=several] input:checked").count(), 2);
   await restored.evaluate((element) => element.setAttribute("attempts", "first"));
   await restored.getByText("Total: 2 of 4 right.").waitFor();
+
+  // As after a wrong button, and then the right one.
+  const missedFirst = JSON.parse(state);
+  Object.assign(missedFirst.answers.at(-1), { tries: ["", heard.at(-1).text], times: [1, 2] });
+  await restored.evaluate((element, state) => void Object.assign(element, { state }), JSON.stringify(missedFirst));
+  await restored.getByText("Total: 1 of 4 right.").waitFor();
+  assert.match(await restored.locator(".fl-change .fl-credit").textContent(), /only your first answer counts/);
   assert.deepEqual(errors, []);
 });

@@ -248,16 +248,31 @@ test("on the manual's page, a second tab doesn't replace a wrong first answer", 
   };
   const [first, second, otherPage] = [
     await quizAt("quiz.html"),
-    await quizAt("quiz.html#end"),
+    await quizAt("quiz.html?ref=mail"),
     await quizAt("other.html"),
   ];
 
   await answer(first, "safe");
   await second.getByRole("button", { name: "Try again" }).click();
   await answer(second, "expires");
+  await second.getByText("No point for this one").waitFor();
   for (const quiz of [first, second, await quizAt("quiz.html")])
     assert.deepEqual(await quiz.evaluate(({ score }) => [score.score, score.answered]), [0, 1]);
   assert.equal(await otherPage.evaluate(({ score }) => score.answered), 0);
+});
+
+test("a misspelt `attempts` is a mistake, except in an attempt that the page restores", async (context) => {
+  const restore = `<script>
+    addEventListener("fencelab-ready", ({ target }) => target.id && (target.state = ${JSON.stringify(STORED)}));
+  </script>`;
+  const quiz = (id) =>
+    `<fencelab-quiz ${id} attempts="frist"><script type="text/markdown">${TWO}</script></fencelab-quiz>`;
+  const { quizzes } = await open(context, restore + quiz("id=begun") + quiz("") + SCRIPT, /doesn't know attempts/);
+  await quizzes.first().locator("[data-chosen]").waitFor({ state: "attached" });
+  assert.equal(await quizzes.first().evaluate(({ score }) => score.score), 0.5);
+  await quizzes.last().scrollIntoViewIfNeeded();
+  await hasStatus(quizzes.last(), "failed");
+  assert.match(await quizzes.last().locator(".fl-mistake").textContent(), /Write attempts="first"/);
 });
 
 test("code blocks start when the page asks, also beside the element's own script", async (context) => {

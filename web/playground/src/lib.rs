@@ -34,4 +34,6 @@ pub use islands::{
 #[cfg(feature = "csr")]
 pub use mount::*;
 pub use opener::{LabPage, ShelfEntry, ShelfSection};
-pub use ui::{onward::Onward, props::IslandProps, step_list::CaseStep};
+pub use ui::{
+    credits::credits_on, events::PageEvent, onward::Onward, props::IslandProps, step_list::CaseStep,
+};

@@ -280,7 +280,7 @@ async fn answered(kind: &Kind<String>, clicks: &[&str]) -> (bool, Option<String>
         is_still: false,
         host: Box::new(BarePage),
     });
-    let props = QuestionProps { quiz, place: 0, is_current: true, next: None };
+    let props = QuestionProps::alone(quiz, 0, true);
     let root = place();
     let app = Renderer::<QuestionView>::with_root_and_props(root.clone(), props).render();
     settle().await;

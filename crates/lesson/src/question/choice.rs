@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// An option to choose.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Choice<Text = Words> {
     /// Its id within the question.
     pub id: String,

@@ -21,6 +21,7 @@ use serde::{Deserialize, Serialize};
 fencelab::words! {
     /// What the options of a question are.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
     #[serde(rename_all = "kebab-case")]
     pub enum ChooseKind;
 
@@ -50,6 +51,7 @@ impl ChooseKind {
 
 /// Options to choose from.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Choose<Text = Words> {
     /// What they are.
     pub kind: ChooseKind,
@@ -67,6 +69,7 @@ pub struct Choose<Text = Words> {
 
 /// An option, with what makes it right or wrong.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct ChooseOption<Text = Words> {
     /// What the reader sees.
     pub choice: Choice<Text>,
@@ -82,6 +85,7 @@ pub struct ChooseOption<Text = Words> {
 
 /// What decides whether an option is right.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Key {
     /// These `expect` lines are true of its timeline, or of the question's.

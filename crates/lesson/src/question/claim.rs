@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// What a colleague says about some code.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Claim<Text = Words> {
     /// The colleague's words.
     pub says: Text,
@@ -27,6 +28,7 @@ pub struct Claim<Text = Words> {
 
 /// A verdict on a claim, with its reason.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct ClaimOption<Text = Words> {
     /// The reason.
     pub choice: Choice<Text>,

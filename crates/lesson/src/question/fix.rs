@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// What to change, and what that is good for.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Fix<Text = Words> {
     /// The claim's whole listing with the change. Each line begins with `+`, `-` or a space.
     pub patch: Text,

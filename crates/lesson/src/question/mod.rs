@@ -1,13 +1,14 @@
 //! A question, from its author's file to the screen. Each kind has a module, with its fields and its grading.
 //!
 //! `Text` is [`Words`](crate::Words) while the site is built, and a `String` in a code block and on a page.
-//! A page gets these types as JSON, and `web/loader/islands/question.ts` declares what scripts read of that.
+//! A page gets these types as JSON, and `web/loader/generated.d.ts` has them for scripts.
 
 mod change;
 mod check;
 mod choice;
 mod choose;
 mod claim;
+mod credit;
 mod fix;
 mod goal;
 pub mod interview;
@@ -23,6 +24,7 @@ pub use check::{Problem, ProblemCode, all_right, check};
 pub use choice::Choice;
 pub use choose::{Choose, ChooseKind, ChooseOption, Key};
 pub use claim::{Claim, ClaimOption};
+pub use credit::{Credit, Credits};
 pub use fix::Fix;
 pub use goal::Goal;
 pub use order::{Order, Step};

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 /// Steps to put in order. An order is a list of places in `steps`.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Order<Text = Words> {
     /// The lines above the steps.
     pub timeline: String,
@@ -28,6 +29,7 @@ pub struct Order<Text = Words> {
 
 /// One step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 #[serde(deny_unknown_fields)]
 pub struct Step<Text = Words> {
     /// Its id within the question.

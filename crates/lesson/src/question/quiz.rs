@@ -25,6 +25,7 @@ pub struct Quiz<Text = Words> {
 
 /// One question.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Question<Text = Words> {
     /// Answers are stored under it.
     pub id: String,
@@ -45,6 +46,7 @@ pub struct Question<Text = Words> {
 /// What a reader does with a question. JSON has it as `{ "claim": { … } }`. With the tag among the fields, serde would
 /// buffer each question, and an error couldn't name its field.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind<Text = Words> {
     /// Chooses an option.
@@ -121,6 +123,25 @@ impl Question<String> {
             (Kind::Order(order), Answer::Ordered(places)) => order.is_right(places),
             _ if self.has_several_answers() => *answer == self.right_answer(),
             _ => self.chosen(answer).is_some_and(|choice| self.is_right(choice)),
+        }
+    }
+
+    /// Grades a stored answer. An exercise that was solved stays solved, although the judge gets stricter.
+    #[must_use]
+    pub fn was_solved_by(&self, answer: &Answer) -> bool {
+        match (&self.kind, answer) {
+            (Kind::Change(change), Answer::Changed(text)) if change.was_right(text) => true,
+            _ => self.is_solved_by(answer),
+        }
+    }
+
+    /// The answer that picks the options with these ids. With none, it's "I don't know".
+    #[must_use]
+    pub fn answer_with(&self, options: &[String]) -> Answer {
+        match options {
+            [] => Answer::Nothing,
+            [option] if !self.has_several_answers() => Answer::Chosen(option.clone()),
+            _ => Answer::Ticked(options.iter().cloned().collect()),
         }
     }
 }

@@ -52,7 +52,9 @@ impl InterviewAnswer {
         match current.or_else(|| Self::earlier(store, lesson, points)) {
             Some(answer) => answer.missed(points),
             // Up to 841fec2e, "Answer again" left only the cards.
-            None => points.iter().filter(|point| is_on_card(point, store, lesson)).collect(),
+            None => {
+                points.iter().filter(|point| is_on_card(point, points, store, lesson)).collect()
+            }
         }
     }
 
@@ -73,7 +75,9 @@ impl InterviewAnswer {
         let missed = answer.missed(points);
         let was_complete = answer.is_finished()
             && marks.is_empty()
-            && missed.iter().all(|point| point.added_later && !is_on_card(point, store, lesson));
+            && missed
+                .iter()
+                .all(|point| point.added_later && !is_on_card(point, points, store, lesson));
         if was_complete {
             answer.ticked.extend(missed.iter().map(|point| point.id.clone()));
         }
@@ -126,7 +130,13 @@ fn missed_mark(point: &Point<String>) -> String {
 }
 
 /// Up to 841fec2e, a card named a missed point as `LESSON:POINT`. Version 0.1.1 wrote no `!ID`, so only its cards can tell.
-fn is_on_card(point: &Point<String>, store: &impl Store, lesson: &str) -> bool {
-    let card = StoredCard::load(store, &point.misconception);
-    card.is_some_and(|card| card.mistake == Some(format!("{lesson}:{}", point.id)))
+/// The point may have had the topic of another of `points` then.
+fn is_on_card(
+    point: &Point<String>,
+    points: &[Point<String>],
+    store: &impl Store,
+    lesson: &str,
+) -> bool {
+    let mut cards = points.iter().filter_map(|other| StoredCard::load(store, &other.misconception));
+    cards.any(|card| card.mistake == Some(format!("{lesson}:{}", point.id)))
 }

@@ -65,6 +65,7 @@ fn save_or_forget(store: &impl Store, key: &str, text: Option<&str>) -> bool {
 
 /// A script with its assumptions. It's stored as JSON, and web/loader/sql/draft.ts reads it, too.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct SqlDraft {
     /// The script.

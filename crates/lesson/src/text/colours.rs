@@ -9,6 +9,7 @@ pub type ColouredLine = [String; 2];
 
 /// All lines of some listings, once each.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Colours(pub Vec<ColouredLine>);
 
 impl Colours {

@@ -5,6 +5,7 @@ use std::ops::Not;
 
 /// A text of a question, and how it's shown.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Formatted {
     /// The text as the question has it.
     pub plain: String,
@@ -14,6 +15,7 @@ pub struct Formatted {
 
 /// A part of a text that begins a new line.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 #[expect(missing_docs, reason = "the fields say what they are")]
 pub enum Passage {
@@ -64,6 +66,7 @@ impl Passage {
 
 /// Words in one style.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(default)]
 pub struct Span {
     /// The words.

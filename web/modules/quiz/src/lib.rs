@@ -11,6 +11,7 @@ mod reading;
 
 use exports::{ScriptMistake, for_script};
 use fencelab::wording::Lang;
+use fencelab_lesson::question::Question;
 use fencelab_playground::Island;
 use reading::Reading;
 use wasm_bindgen::prelude::*;
@@ -21,6 +22,14 @@ use web_sys::Element;
 pub fn read_quiz(text: &str, is_chinese: bool) -> Result<JsValue, JsError> {
     let lang = if is_chinese { Lang::Zh } else { Lang::En };
     for_script(&Reading::of(text, lang))
+}
+
+/// Whether the options with these ids are the right answer to a question of a reading.
+#[wasm_bindgen]
+pub fn is_right_answer(question: JsValue, options: JsValue) -> Result<bool, JsError> {
+    let question: Question<String> = serde_wasm_bindgen::from_value(question)?;
+    let options: Vec<String> = serde_wasm_bindgen::from_value(options)?;
+    Ok(question.is_solved_by(&question.answer_with(&options)))
 }
 
 /// Shows the questions of a reading in `root`.

@@ -3,16 +3,17 @@
 use fencelab::wording::Lang;
 use fencelab_diagram::{controls::Setup, layout::FigureAxis};
 use fencelab_lesson::{
-    question::{Answer, Kind, Question},
+    question::{Answer, Credits, Kind, Question},
     review::BeliefView,
 };
 use fencelab_playground::{
-    FigureIsland, FigureProps,
-    quiz::{Graded, Host, QuestionList, QuizContext, Timeline, announce_from, first_open},
+    FigureIsland, FigureProps, credits_on,
+    quiz::{Graded, Host, QuestionList, QuizContext, Timeline, announce_from},
 };
 use fencelab_quiz::course_beliefs;
 use serde::Deserialize;
 use std::collections::BTreeMap;
+use web_sys::Element;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties, Deserialize)]
@@ -23,6 +24,9 @@ pub struct BlockQuizProps {
     questions: Vec<Question<String>>,
     /// From the state that the page has restored.
     answers: Vec<EarlierAnswer>,
+    /// The script puts the attempt's credits on this element.
+    #[serde(with = "serde_wasm_bindgen::preserve")]
+    page: Element,
 }
 
 #[derive(Clone, PartialEq, Deserialize)]
@@ -35,7 +39,7 @@ struct EarlierAnswer {
 }
 
 #[component]
-pub fn BlockQuiz(BlockQuizProps { is_chinese, questions, answers }: &BlockQuizProps) -> Html {
+pub fn BlockQuiz(BlockQuizProps { is_chinese, questions, answers, page }: &BlockQuizProps) -> Html {
     let root = use_node_ref();
     let lang = if *is_chinese { Lang::Zh } else { Lang::En };
     let quiz = use_memo((), |()| {
@@ -49,11 +53,16 @@ pub fn BlockQuiz(BlockQuizProps { is_chinese, questions, answers }: &BlockQuizPr
             heading: "p",
             shows_text: false,
             is_still: false,
-            host: Box::new(AnyPage { lang, root: root.clone(), beliefs, answers: answers.clone() }),
+            host: Box::new(AnyPage {
+                lang,
+                root: root.clone(),
+                beliefs,
+                answers: answers.clone(),
+                page: page.clone(),
+            }),
         }
     });
-    let first = first_open(&quiz, |id| answers.iter().any(|answer| answer.question == id));
-    html! { <div ref={root}><QuestionList {quiz} {first} /></div> }
+    html! { <div ref={root}><QuestionList {quiz} /></div> }
 }
 
 /// The element's script keeps the answers, and hears of each as an event.
@@ -62,6 +71,7 @@ struct AnyPage {
     root: NodeRef,
     beliefs: BTreeMap<String, BeliefView>,
     answers: Vec<EarlierAnswer>,
+    page: Element,
 }
 
 /// The picture of an answer has no buttons for rules.
@@ -87,17 +97,15 @@ impl Host for AnyPage {
 
     fn stored_answer(&self, question: &Question<String>) -> Option<Answer> {
         let earlier = self.answers.iter().find(|answer| answer.question == question.id)?;
-        Some(match (&question.kind, earlier.options.first()) {
-            // The start stands for an exercise that was given up.
-            (Kind::Change(change), _) => {
-                Answer::Changed(earlier.text.as_ref().unwrap_or(&change.timeline).clone())
-            }
-            (_, None) => Answer::Nothing,
-            _ if question.has_several_answers() => {
-                Answer::Ticked(earlier.options.iter().cloned().collect())
-            }
-            (_, Some(option)) => Answer::Chosen(option.clone()),
-        })
+        let Kind::Change(change) = &question.kind else {
+            return Some(question.answer_with(&earlier.options));
+        };
+        // The start stands for an exercise that was given up.
+        Some(Answer::Changed(earlier.text.as_ref().unwrap_or(&change.timeline).clone()))
+    }
+
+    fn credits(&self, _questions: &[Question<String>]) -> Credits {
+        credits_on(&self.page).unwrap_or_default()
     }
 
     fn report(&self, question: &Question<String>, graded: &Graded) -> bool {

@@ -1,7 +1,7 @@
 // A site's bundler may rename or inline a picture. It does that for the `<img>` that a Markdown plugin has put into the
 // element, but not for the quiz's text.
 
-import type { Question } from "../../../loader/islands/question";
+import type { Question } from "../../../loader/generated";
 
 export function withPagesPictures(questions: Question[], quiz: Element): Question[] {
   const pictures = [...quiz.querySelectorAll<HTMLImageElement>("img[data-picture]")];

@@ -4,10 +4,12 @@ import type { FencelabFailure } from "fencelab/element";
 import type { FencelabAnswer, FencelabQuiz, FencelabScore } from "fencelab/quiz";
 import type { Island } from "fencelab-quiz/quiz.js";
 import css from "fencelab-quiz/style.txt";
-import { warnOfAttribute } from "../../../loader/frame/options";
+import { scoreOf } from "../../../loader/attempt/attempt";
+import { showCredits } from "../../../loader/attempt/screen";
+import { unknownValue, warnOfAttribute } from "../../../loader/frame/options";
 import { setStatus } from "../../../loader/frame/status";
 import { themeOf } from "../../../loader/frame/theme";
-import type { Question } from "../../../loader/islands/question";
+import type { AnswerDetail, Question } from "../../../loader/generated";
 import { followClick } from "../../../loader/islands/question-steps";
 import { withSeededOptions } from "../../../loader/islands/seeded-order";
 import { isChineseTag } from "../attributes";
@@ -19,9 +21,9 @@ import { loadModule } from "../module";
 import { PastedBlock } from "../pasted";
 import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "../shadow";
 import { ShadowStyle } from "../style";
-import { QuizAttempt } from "./attempt";
-import { OtherTabs, type Step } from "./other-tabs";
+import { OtherTabs } from "./other-tabs";
 import { withPagesPictures } from "./pictures";
+import { QuizAttempt } from "./quiz-attempt";
 import { asMistake, type Reading } from "./reading";
 import { wordsIn } from "./words";
 
@@ -40,7 +42,6 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   readonly #page = make("div", "fl-page");
   // Shows the questions that a Markdown plugin has put into the element, until the quiz works.
   readonly #printed = make("slot");
-  readonly #total = make("p", "fl-total");
   readonly #attempt = new QuizAttempt();
   readonly #pasted = new PastedBlock(this);
   #island: Island | undefined;
@@ -52,8 +53,6 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   #drawnFrom: string | undefined;
   // Its questions, once those are read.
   #questions: Question[] | undefined;
-  // Whether the page has ever set `state`. If it keeps no attempt, each tab has its own.
-  #isKept = false;
   #otherTabs: OtherTabs | undefined;
   #updateTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -61,7 +60,6 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     super();
     if (!CAN_DRAW) return;
     fillRoot(this.#root, this.#page, this.#applyTheme);
-    this.#total.setAttribute("role", "status");
     this.#page.addEventListener("fencelab-answer", this.#reportAnswer);
     // Before the quiz hears of the click, and replaces the button.
     this.#page.addEventListener("click", ({ target }) => isElement(target) && followClick(target), { capture: true });
@@ -83,9 +81,12 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   }
 
   set state(state: string | null | undefined) {
-    this.#isKept = true;
+    this.#restore(state, Date.now());
+  }
+
+  #restore(state: string | null | undefined, readAt: number): void {
     const before = this.state;
-    if (!this.#attempt.restore(String(state ?? ""))) {
+    if (!this.#attempt.restore(String(state ?? ""), readAt)) {
       console.warn(`<fencelab-quiz>: ${wordsIn(this.#isChinese).badState}`, state);
     }
     // A framework may hand back what it has just been told.
@@ -96,12 +97,17 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
   }
 
   get score(): FencelabScore | undefined {
-    return this.#questions && this.#attempt.score(this.#questions, this.#firstCounts);
+    return this.#questions && scoreOf(this.#attempt.credits(this.#firstCounts));
   }
 
   connectedCallback(): void {
     adoptProperty(this, "text");
-    adoptProperty(this, "state");
+    // On a slow connection, the page has read its state long before this script has arrived.
+    if (Object.hasOwn(this, "state")) {
+      const early = this.state;
+      Reflect.deleteProperty(this, "state");
+      this.#restore(early, performance.timeOrigin);
+    }
     addEventListener("fencelab-panic", this.#showPanic);
     this.#joinOtherTabs();
     if (this.#drawnFrom === undefined && this.hasAttribute("text")) this.#root.append(this.#printed);
@@ -127,13 +133,17 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   #applyAttempts(): void {
     this.#page.dataset["attempts"] = this.#firstCounts ? "first" : "best";
-    this.#showTotal();
+    this.#showCredits();
+    if (this.#drawnFrom !== undefined) this.#updateSoon();
   }
 
-  // Tabs know a quiz by its id, which a pasted block may bring along. A removed element leaves them.
+  // A pasted block may bring the quiz's id along. A removed element leaves the other tabs.
   #joinOtherTabs(): void {
     this.#otherTabs?.close();
-    this.#otherTabs = CAN_DRAW && this.isConnected ? new OtherTabs(this.id, this.#followOtherTab) : undefined;
+    this.#otherTabs =
+      CAN_DRAW && this.isConnected
+        ? new OtherTabs(this.id, this.#attempt, this.#mountAgain, this.#reportScore)
+        : undefined;
   }
 
   get #isChinese(): boolean {
@@ -144,8 +154,15 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     return this.getAttribute("attempts")?.toLowerCase() === "first";
   }
 
+  // An attempt that has begun under a misspelt value keeps its best answers.
+  get #attemptsMistake(): string | undefined {
+    const value = this.getAttribute("attempts")?.toLowerCase() ?? null;
+    return this.#attempt.hasBegun ? undefined : unknownValue("attempts", value, this.#isChinese);
+  }
+
   get #inputs(): string {
-    return JSON.stringify([this.text, this.#isChinese, this.getAttribute("seed"), this.isConnected]);
+    const { text, isConnected } = this;
+    return JSON.stringify([text, this.#isChinese, this.getAttribute("seed"), isConnected, this.#attemptsMistake]);
   }
 
   // Each quiz is checked in a task of its own, so that many of them don't freeze the page together.
@@ -214,29 +231,33 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
       return;
     }
 
-    if ((this.#answeredText ?? text) !== text) this.#attempt.restore("");
+    this.#attempt.open({ questions, isRight: module.is_right_answer }, (this.#answeredText ?? text) === text);
     this.#answeredText = text;
+    // Some pages restore a begun attempt only when they hear that the quiz is ready.
+    if (this.#attemptsMistake && !this.#attempt.isKept) setStatus(this, "ready");
+    const misspelt = this.#attemptsMistake;
+    if (misspelt) {
+      this.#fail("mistakes", [[misspelt, "", ""]]);
+      return;
+    }
+
     this.#questions = questions;
     this.#mount(module, questions);
+    this.#otherTabs?.tell(true);
   }
 
   #mount(module: QuizModule, questions: Question[]): void {
-    const answers = this.#attempt.shown(questions, this.#firstCounts);
+    const answers = this.#attempt.shown(this.#firstCounts);
     const shown = withPagesPictures(questions.map(this.#shuffled), this);
-    const props = { isChinese: this.#isChinese, questions: shown, answers };
+    const props = { isChinese: this.#isChinese, questions: shown, answers, page: this.#page };
+    this.#showCredits();
     this.#island = module.mount_quiz(this.#page.appendChild(make("div")), props);
-    this.#page.append(this.#total);
-    this.#showTotal();
     // The page's font may still be on its way.
     void this.ownerDocument.fonts.ready.then(() => fitLabels(this.#page));
   }
 
-  // A single question's mark says it all.
-  #showTotal(): void {
-    const questions = this.#questions ?? [];
-    const { score } = this;
-    const isDue = score && questions.length > 1 && this.#attempt.hasAnswered(questions, questions.at(-1));
-    this.#total.textContent = isDue ? wordsIn(this.#isChinese).total(score) : "";
+  #showCredits(): void {
+    if (CAN_DRAW) showCredits(this.#page, this.#attempt.credits(this.#firstCounts));
   }
 
   // The option's words count too, or else all quizzes with the same seed would move their options alike.
@@ -264,24 +285,21 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
     this.#page.style.colorScheme = theme;
   };
 
-  readonly #reportAnswer = (event: Event): void => {
-    const answer = (event as CustomEvent<FencelabAnswer>).detail;
-    const before = this.#attempt.history;
-    this.#attempt.record(this.#questions ?? [], answer);
-    this.#showTotal();
-    this.#otherTabs?.tell({ before, state: this.state });
+  readonly #reportAnswer = ({ detail: answer }: CustomEvent<AnswerDetail>): void => {
+    this.#attempt.record(answer);
+    this.#showCredits();
+    this.#otherTabs?.tell();
     const { score } = this;
-    this.dispatchEvent(new CustomEvent("answer", { detail: answer, bubbles: true }));
-    this.dispatchEvent(new CustomEvent("score", { detail: score, bubbles: true }));
+    this.dispatchEvent(new CustomEvent<FencelabAnswer>("answer", { detail: answer, bubbles: true }));
+    this.#reportScore(score);
   };
 
-  // A tab with other answers has another attempt, perhaps another reader's. The status stays `ready`, or else a page
-  // that restores its state at `fencelab-ready` might bring back the one from before this answer.
-  readonly #followOtherTab = async ({ before, state }: Step): Promise<void> => {
-    if (!this.#isKept || before !== this.#attempt.history) return;
-    this.#attempt.restore(state);
-    if (!this.#island) return;
+  readonly #reportScore = (detail = this.score): void => {
+    this.dispatchEvent(new CustomEvent("score", { detail, bubbles: true }));
+  };
 
+  // Shows another tab's answers. The status stays `ready`, since the page has nothing to restore.
+  readonly #mountAgain = async (): Promise<void> => {
     const module = (await loadModule()) as QuizModule;
     if (!this.#island || !this.#questions) return;
     this.#island.destroy();

@@ -1,6 +1,6 @@
 // What the module makes of a quiz's block. The types follow web/modules/quiz/src/reading.rs.
 
-import type { Question } from "../../../loader/islands/question";
+import type { Passage, Question } from "../../../loader/generated";
 import type { Mistake } from "../mistakes";
 
 export interface Reading {
@@ -17,21 +17,6 @@ export interface PrintedQuestion {
   says: Passage[];
   has_boxes: boolean;
   options: { verdict: string; text: Passage[] }[];
-}
-
-export type Passage =
-  | { kind: "paragraph" | "quotation"; spans: Span[] }
-  | { kind: "list-item"; marker: string; spans: Span[] }
-  | { kind: "listing"; code: string }
-  | { kind: "table"; rows: Span[][][] };
-
-export interface Span {
-  text: string;
-  is_code?: boolean;
-  is_strong?: boolean;
-  is_emphasised?: boolean;
-  link?: string;
-  picture?: string;
 }
 
 export interface Remark {

@@ -1,10 +1,5 @@
 // What <fencelab-quiz> says by itself. The module has all other sentences.
 
-import type { FencelabScore } from "fencelab/quiz";
-
-const rightIn = ({ score, questions }: FencelabScore): number => Math.round(score * questions);
-const openIn = ({ questions, answered }: FencelabScore): number => questions - answered;
-
 const WORDS = {
   zh: {
     cannotLoad: "这个测验无法运行。它需要WebAssembly；如果页面有内容安全策略，要允许`'wasm-unsafe-eval'`。",
@@ -12,8 +7,6 @@ const WORDS = {
     hasTags:
       '`<fencelab-quiz>`里有HTML标签，测验的文字已经被改动了。在HTML里，请把文字放进`<script type="text/markdown">`；在Markdown里，请改用`fencelab-quiz`代码块。',
     badState: "这不是测验给出的state，已忽略。",
-    total: (score: FencelabScore): string =>
-      `总分：${score.questions}题答对${rightIn(score)}题。${score.complete ? "" : `还有${openIn(score)}题没做。`}`,
   },
   en: {
     cannotLoad:
@@ -22,8 +15,6 @@ const WORDS = {
     hasTags:
       'There are HTML tags inside `<fencelab-quiz>`, so its text is no longer as you wrote it. In HTML, put the text into `<script type="text/markdown">`. In Markdown, write a `fencelab-quiz` code block instead.',
     badState: "This isn't a state that a quiz has given you, so it's ignored.",
-    total: (score: FencelabScore): string =>
-      `Total: ${rightIn(score)} of ${score.questions} right.${score.complete ? "" : ` ${openIn(score)} still to answer.`}`,
   },
 };
 

@@ -1,4 +1,4 @@
-//! Generates the files in `types/` that describe serialised Rust data, and tests that they're current.
+//! Generates the files that describe serialised Rust data, for the package and for the pages' scripts, and tests that they're current.
 
 use crate::{
     explore::view::ExploredView,
@@ -12,6 +12,8 @@ use fencelab::{
     store::{Policy, Row},
     timeline::{Code, Edit},
 };
+use fencelab_lesson::question::{Credit, Question};
+use fencelab_playground::PageEvent;
 use std::{collections::BTreeSet, fs, path::Path};
 use ts_rs::{Config, TS, TypeVisitor};
 
@@ -84,8 +86,17 @@ fn lay_out(declaration: &str) -> String {
     text.replace(" | null", " | undefined").replace(" | {", "\n  | {")
 }
 
-/// Each file's name and text.
-fn generate() -> [(&'static str, String); 4] {
+/// The types of the pages' scripts. They aren't published, so they share no names with the package's.
+fn for_scripts() -> String {
+    let mut declarations = Declarations::default();
+    declarations.visit::<Question<String>>();
+    declarations.visit::<Credit>();
+    declarations.visit::<PageEvent>();
+    declarations.take_file()
+}
+
+/// Each file's path from this crate, and its text.
+fn generate() -> [(&'static str, String); 5] {
     let mut declarations = Declarations::default();
     declarations.visit::<Lease>();
     declarations.visit::<LockRefusal>();
@@ -113,17 +124,23 @@ fn generate() -> [(&'static str, String); 4] {
 
     declarations.visit::<ExploredView>();
     let explore = declarations.take_file();
-    [("machines", machines), ("text", text), ("run", run), ("explore", explore)]
+    [
+        ("types/machines.d.ts", machines),
+        ("types/text.d.ts", text),
+        ("types/run.d.ts", run),
+        ("types/explore.d.ts", explore),
+        ("../loader/generated.d.ts", for_scripts()),
+    ]
 }
 
 #[test]
 fn the_types_are_those_of_the_rust_data() {
     for (name, generated) in generate() {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("types/{name}.d.ts"));
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
         if std::env::var_os("UPDATE").is_some() {
             fs::write(&file, &generated).expect("the file can be written");
         }
         let committed = fs::read_to_string(&file).expect("the file is there");
-        assert!(committed == generated, "types/{name}.d.ts is out of date. Run: {UPDATE}");
+        assert!(committed == generated, "{name} is out of date. Run: {UPDATE}");
     }
 }

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 /// An event, with its `detail`. The name of `SqlLink` is `fencelab-sql-link`, and so on.
 #[derive(Clone, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(
     tag = "name",
     content = "detail",
@@ -39,58 +40,77 @@ pub enum PageEvent {
     Export(ExportRequest),
     /// Asks for the lab, with this text or else the reader's last version.
     Open(Option<String>),
+    /// A figure asks for its editor, and the editor for the figure again.
     Edit(FigureState),
     EditDone(FigureState),
     EditorSelect,
     EditorUndo,
     EditorUpdate,
+    /// The reader wants every order of this text to be tried.
     Explore(String),
     /// Starts the search of `owner` or, without `asked`, ends it.
     Search {
         #[serde(with = "preserve")]
+        #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
         owner: JsValue,
         #[serde(with = "preserve")]
+        #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
         asked: JsValue,
     },
+    /// The explorer below a figure shows another example, wants the figure to have this text, or is closed.
     ExplorerShow,
     ExplorerFix(String),
     ExplorerClose,
+    /// A self-test or the review shows another screen. So do an interview and a level.
     QuizScreen,
     InterviewScreen,
     LevelScreen,
+    /// The reader of a level wants this text copied, or this program opened in the lab.
     LevelCopy(String),
     LevelLab(String),
+    /// A challenge wants a link to this script copied.
     ChallengeShare(String),
     /// The page calls `hear` with the verdict.
     SqlCheck {
         script: String,
         #[serde(with = "preserve")]
+        #[cfg_attr(feature = "typescript", ts(type = "(reply: unknown) => void"))]
         hear: JsValue,
     },
     /// There's something to bring into view, and no check is running.
     SqlNews,
+    /// "Check my SQL" shows this script.
     SqlDraft {
         #[serde(flatten)]
         draft: SqlDraft,
+        #[cfg_attr(
+            feature = "typescript",
+            ts(type = "'loaded' | 'edited' | 'replaced' | 'opened' | 'left'")
+        )]
         change: &'static str,
         is_saved: bool,
     },
+    /// A case of the lab, or a figure, wants a script opened in "Check my SQL".
     SqlOpen(SqlDraft),
     SqlEdit(String),
+    /// "Check my SQL" wants a link to its script copied.
     SqlLink,
     SqlBack,
     /// With the name of the file.
     SqlDownload(&'static str),
+    /// Asks to copy this command.
     SqlCopy(String),
 }
 
 /// A checked answer. docs/frames.md describes the fields.
 #[derive(Clone, Default, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields))]
 pub struct AnswerDetail {
     pub lesson: String,
     pub question: String,
     pub kind: &'static str,
     pub correct: bool,
+    #[cfg_attr(feature = "typescript", ts(type = "'guess' | ''"))]
     pub confidence: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub option: Option<String>,
@@ -104,6 +124,7 @@ pub struct AnswerDetail {
 
 /// What a link to the lab keeps.
 #[derive(Clone, Default, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields))]
 pub struct SharedState {
     pub name: String,
     pub text: String,
@@ -113,11 +134,13 @@ pub struct SharedState {
     pub at: Option<Ms>,
     /// What "Try every order" assumes, as the options of `explore`.
     #[serde(with = "preserve", skip_serializing_if = "JsValue::is_undefined")]
+    #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
     pub assumptions: JsValue,
 }
 
 /// Asks for a link, a snippet or a file.
 #[derive(Clone, Default, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields))]
 pub struct ExportRequest {
     #[serde(flatten)]
     pub state: SharedState,
@@ -131,6 +154,7 @@ pub struct ExportRequest {
 
 /// A figure, at the moment when its editor is opened or closed.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(optional_fields))]
 #[serde(rename_all = "camelCase", default)]
 pub struct FigureState {
     /// The text of its timeline.
@@ -139,6 +163,7 @@ pub struct FigureState {
     pub is_retold: bool,
     /// The slider's number.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "[kind: string, line: number]"))]
     pub slider: Option<HandleId>,
     /// What the last editor had when it was closed, if a figure can't show that.
     #[serde(skip_serializing_if = "Option::is_none")]

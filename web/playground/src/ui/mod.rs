@@ -1,5 +1,8 @@
 //! What islands need from their page, whatever they show: hooks, storage, sharing and texts.
 
+pub mod credits;
+// Public only for the generator of the scripts' types.
+#[doc(hidden)]
 pub mod events;
 pub mod hooks;
 pub mod list;

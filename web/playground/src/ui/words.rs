@@ -131,6 +131,15 @@ fencelab_lesson::texts! {
             zh: ["开始时刻，可拖动", "结束时刻，可拖动", "从这里起，结果不同"],
             en: ["when it starts: drag it", "when it ends: drag it", "the outcome changes here"],
         },
+        first_answer_was_wrong = {
+            zh: "这道题不得分：只算第一次作答，那次没答对。",
+            en: "No point for this one: only your first answer counts, and that wasn't right.",
+        },
+        has_no_point = {
+            zh: "这道题还没得分：你看过解法，或者作答时它被判为答错。",
+            en: "No point for this one: you asked for the solution, or your answer was marked wrong at the time.",
+        },
+        point_stays = { zh: "之前答对得的分仍然有效。", en: "You keep the point from your earlier answer." },
         not_saved = {
             zh: "浏览器不允许保存，或存储已满。你的改动可能丢失。",
             en: "This browser doesn't allow saving, or its storage is full. You may lose your changes.",

@@ -49,6 +49,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
             @if let Some(class) = &book.class { (plan(class, lang)) }
             @if book.self_tests().next().is_some() { (self_tests(book, lang)) }
         }
+        @if book.course().next().is_some() || !book.levels.is_empty() { (first_answers(lang)) }
         @if has_packages { (packages::section(book, lang)) }
         @if has_packages || !book.levels.is_empty() {
             (picker::section(book, lang))
@@ -57,6 +58,24 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
         }
         @if book.class.is_some() || book.variants.is_some() { (homework(book, lang)) }
         @if let Some(variants) = &book.variants { (questions(variants, lang)) }
+    }
+}
+
+/// One setting for the packages and the embeds below it.
+fn first_answers(lang: Lang) -> Markup {
+    html! {
+        section #scoring {
+            h2 { (pick!(lang, zh: "怎样计分", en: "Which answer counts")) }
+            label.setting {
+                input type="checkbox" name="first-answers" autocomplete="off" checked; " "
+                (pick!(lang, zh: "选择题只算第一次作答", en: "Score the first answer to a choice question, not the best"))
+            }
+            p.hint {
+                (pick!(lang,
+                    zh: "对下面的课件包和嵌入代码都有效。不勾选的话，把选项挨个试一遍就能得满分。自测总是只算第一次作答。",
+                    en: "This applies to the packages and the snippets below. Without it, a student who tries each option gets a full score. A self-test always scores first answers."))
+            }
+        }
     }
 }
 

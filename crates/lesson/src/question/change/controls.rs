@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 /// The controls of an exercise. Its texts are `T`: in both languages, or in one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(T = String)))]
 pub struct Controls<T> {
     /// The timeline that the reader starts with, and then one for each option.
     pub versions: Vec<Version<T>>,
@@ -23,6 +24,7 @@ pub struct Controls<T> {
 
 /// A timeline that the reader can choose.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(T = String)))]
 pub struct Version<T> {
     /// The change in words. Empty for the start.
     pub text: T,
@@ -36,6 +38,7 @@ pub struct Version<T> {
 
 /// A number to drag.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Drag {
     /// Which number of the line.
     pub kind: HandleKind,

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 fencelab::words! {
     /// What the changed timeline has to show.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+    #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
     #[serde(rename_all = "kebab-case")]
     pub enum ChangeKind;
 
@@ -25,6 +26,7 @@ fencelab::words! {
 
 /// A timeline to change until it meets a goal.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(concrete(Text = String)))]
 pub struct Change<Text = Words> {
     /// What the change is for.
     pub kind: ChangeKind,

@@ -23,6 +23,7 @@ use crate::{
         viewport::{WIDTH, use_view},
     },
     ui::{
+        credits::{CREDITS_CHANGED, credit_note, credits_on_page, use_redraw_on},
         events::PageEvent,
         list::each,
         note::note,
@@ -57,6 +58,9 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
     let (lang, level) = (data.lang, &data.level);
     let parts = LevelView { state: &state, data, stars: &stars, lang, act, root: &root };
     let (said, mood) = words::said(&state);
+    use_redraw_on(CREDITS_CHANGED);
+    let credit = credits_on_page().and_then(|all| all.get(&level.question_id()).copied());
+    let is_right = (state.stage_name() == "done").then_some(true);
     let figure = match drawing(&parts, width) {
         Some(drawing) => {
             surface.show(html! { <div class="fl-figure" ref={place} /> }, drawing, None)
@@ -67,6 +71,7 @@ pub fn LevelIsland(props: &LevelProps) -> Html {
         <section class="fl fl-level" ref={root.clone()} lang={lang.as_tag()} tabindex="-1" aria-label={level.title.in_lang(lang).to_owned()}
             data-item={level.question_id()} data-kind="level" data-stage={state.stage_name()}>
             <div class="fl-level-top">{ progress_bar(&parts) }{ code::languages(&parts) }</div>
+            { credit_note(credit.unwrap_or_default(), is_right, lang) }
             <div class="fl-level-lead">{ stages::lead(&parts) }</div>
             <p class={if state.stage_name() == "done" { "fl-hidden" } else { "fl-must" }} data-broken={state.is_broken().then_some("")}>
                 <b>{ words(lang).must_hold }</b>{ level.must.in_lang(lang) }

@@ -17,7 +17,7 @@ pub use kinds::{
     Draft, Graded, Host, QuestionProps, QuestionView, QuizContext, Timeline, question_svg, untold,
     words::{title, verdict, words},
 };
-pub use modes::{QuestionList, announce_from, first_open};
+pub use modes::{QuestionList, announce_from};
 
 /// A quiz. The screen shows one question at a time, and paper all of them.
 #[component]

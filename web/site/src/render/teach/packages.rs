@@ -16,14 +16,6 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
                     zh: "下载SCORM 1.2课件包，再上传到教学平台。成绩是答对的题占计分题的比例，一个关卡算一道题。",
                     en: "Download a SCORM 1.2 package, and upload it to your LMS. The score is the share of questions answered correctly, and a level counts as one."))
             }
-            @if book.course().next().is_some() {
-                label.setting {
-                    input type="checkbox" name="first-answers" checked; " "
-                    (pick!(lang,
-                        zh: "各课的选择题只算第一次作答",
-                        en: "In lessons, score the first answer to a choice question, not the best"))
-                }
-            }
             p.hint {
                 (pick!(lang,
                     zh: "只算第一次作答时，请在教学平台里只允许尝试一次，并关掉预览，否则学生看过答案还能重来。在Moodle里，把“尝试次数”设为1，“禁用预览模式”设为“是”。",
@@ -41,7 +33,7 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
     }
 }
 
-/// Of a lesson's two packages, the style sheet shows the one that the checkbox asks for.
+/// Of a lesson's two packages, the style sheet shows the one that the page's checkbox asks for.
 fn row(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
     let packages = Attempts::of(lesson);
     html! {

@@ -72,15 +72,16 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
                     }
                 }
             }
-            label.setting {
-                input type="checkbox" name="attempts" checked; " "
-                (pick!(lang, zh: "选择题只算第一次作答", en: "First attempt counts for choice questions"))
+            p.first-answers-warning hidden {
+                (pick!(lang,
+                    zh: "只算第一次作答，前提是答案存得下来。在无痕窗口等禁用存储的地方，iframe刷新后就忘了答案，学生可以重答。这时页面会告诉学生，分数会带上trusted: false。网页代码会改用你的页面的存储。",
+                    en: "First answers need a place to be kept. Where storage is blocked, as in a private window, a plain frame forgets them at a reload, and the student can answer again. The frame then says so, and its score has trusted: false. The code for a web page keeps them in your page's storage."))
             }
-            p.copies {}
+            div.snippets {}
             p.hint {
                 (pick!(lang,
-                    zh: "Moodle、Canvas这类教学平台的编辑器通常会删掉脚本，请用第二个按钮。Moodle只在“网页”“图书”等资源里保留iframe。要把分数记进成绩册，请用课件包。",
-                    en: "Editors in Moodle, Canvas and other LMSs usually remove scripts. Use the second button there. Moodle keeps the frame only in places such as a Page or a Book. For scores in its gradebook, use a package."))
+                    zh: "Moodle、Canvas这类教学平台的编辑器通常会删掉脚本，请用第二段代码。Moodle只在“网页”“图书”等资源里保留iframe。要把分数记进成绩册，请用课件包。每次复制都会生成新的place，各处的答案分开保存，所以每放一处就复制一次。",
+                    en: "Editors in Moodle, Canvas and other LMSs usually remove scripts. Use the second snippet there. Moodle keeps the frame only in places such as a Page or a Book. For scores in its gradebook, use a package. Each copy has a place of its own for its answers, so copy again for each page."))
             }
             div.preview role="region" tabindex="0" aria-label=(pick!(lang, zh: "预览", en: "Preview")) {}
             noscript {

@@ -1,7 +1,7 @@
 //! An answer that is checked with a button, and can then be tried again.
 
 use super::{host::Graded, props::QuestionProps};
-use crate::ui::{note::note, words::words};
+use crate::ui::{credits::credit_note, note::note, words::words};
 use fencelab_lesson::question::Answer;
 use yew::prelude::*;
 
@@ -19,12 +19,26 @@ pub struct AnswerState {
 }
 
 impl AnswerState {
-    pub fn stored(props: &QuestionProps) -> Self {
+    fn stored(props: &QuestionProps) -> Self {
         let Some(answer) = props.quiz.host.stored_answer(props.question()) else {
             return Self::default();
         };
         Self { answer, is_checked: true, is_stored: true, ..Self::default() }
     }
+}
+
+/// Starts with the stored answer. A question that the reader hasn't touched here takes an answer from another tab.
+#[hook]
+pub fn use_answer(props: &QuestionProps) -> UseStateHandle<AnswerState> {
+    let state = use_state_eq(|| AnswerState::stored(props));
+    let followed = state.clone();
+    let props = props.clone();
+    use_effect_with(props.credit, move |_| {
+        if *followed == AnswerState::default() {
+            followed.set(AnswerState::stored(&props));
+        }
+    });
+    state
 }
 
 /// What a kind of question puts around the buttons.
@@ -55,10 +69,14 @@ pub fn view(
     let buttons =
         if state.is_checked { buttons_after(props, state) } else { buttons(props, state, &parts) };
     let or_empty = |part: Option<Html>| part.unwrap_or_else(|| html! { <span /> });
+    let is_right = state.is_checked.then(|| props.question().is_solved_by(&state.answer));
     html! {
         <>
             <div class="fl-answer-part">{ parts.input }</div>
-            <div class="fl-feedback-part" role="status">{ or_empty(parts.said) }</div>
+            <div class="fl-feedback-part" role="status">
+                { credit_note(props.credit, is_right, props.quiz.lang) }
+                { or_empty(parts.said) }
+            </div>
             { note(if state.is_lost { words(props.quiz.lang).not_saved } else { "" }) }
             <div class="fl-refutation-part">{ or_empty(parts.shown) }</div>
             <div class="fl-buttons">{ buttons }</div>

@@ -6,7 +6,7 @@ use fencelab_diagram::{
     layout::FigureAxis,
 };
 use fencelab_lesson::{
-    question::{Answer, Question},
+    question::{Answer, Credits, Question},
     record::KeptText,
     review::BeliefView,
 };
@@ -117,6 +117,11 @@ pub trait Host {
     /// Hears of an answer that counts, once that is saved.
     fn report(&self, _question: &Question<String>, _graded: &Graded) -> bool {
         true
+    }
+
+    /// What these questions add to the score.
+    fn credits(&self, _questions: &[Question<String>]) -> Credits {
+        Credits::new()
     }
 
     /// Where the reader's text for an exercise is kept, if it is.

@@ -30,7 +30,7 @@ use yew::prelude::*;
 /// A question that gives its feedback at once.
 #[component]
 pub fn QuestionView(props: &QuestionProps) -> Html {
-    let state = use_state_eq(|| AnswerState::stored(props));
+    let state = checking::use_answer(props);
     let pick = checking::pick(&state);
     let to_answer = match &props.question().kind {
         Kind::Choose(_) | Kind::Claim(_) => {

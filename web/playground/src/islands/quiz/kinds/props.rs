@@ -7,7 +7,7 @@ use super::{
 use crate::ui::spans::{passages, with_code};
 use fencelab::wording::Lang;
 use fencelab_lesson::{
-    question::{Choice, Question},
+    question::{Choice, Credit, Question},
     review::BeliefView,
 };
 use std::rc::Rc;
@@ -42,6 +42,8 @@ pub struct QuestionProps {
     pub is_current: bool,
     /// Goes on, if anything follows.
     pub next: Option<Callback<()>>,
+    /// What it adds to the score.
+    pub credit: Credit,
 }
 
 impl PartialEq for QuestionProps {
@@ -49,10 +51,17 @@ impl PartialEq for QuestionProps {
         Rc::ptr_eq(&self.quiz, &other.quiz)
             && self.place == other.place
             && self.is_current == other.is_current
+            && self.credit == other.credit
     }
 }
 
 impl QuestionProps {
+    /// A question that has no place in a row: nothing follows it, and it says nothing about a score.
+    #[must_use]
+    pub fn alone(quiz: Rc<QuizContext>, place: usize, is_current: bool) -> Self {
+        Self { quiz, place, is_current, next: None, credit: Credit::Unanswered }
+    }
+
     pub(crate) fn question(&self) -> &Question<String> {
         &self.quiz.questions[self.place]
     }

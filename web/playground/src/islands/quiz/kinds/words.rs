@@ -76,6 +76,13 @@ fencelab_lesson::texts! {
         zh: "第{number}题，共{count}题",
         en: "Question {number} of {count}",
     },
+    /// `question` is such a number.
+    pub fn answered(question: &str) = { zh: "{question}，已作答", en: "{question}, answered" },
+    pub fn total(right: usize, count: usize) = {
+        zh: "总分：{count}题答对{right}题。",
+        en: "Total: {right} of {count} right.",
+    },
+    pub fn still_open(count: usize) = { zh: "还有{count}题没做。", en: " {count} still to answer." },
 }
 
 /// What stands above the question in this place of a quiz.

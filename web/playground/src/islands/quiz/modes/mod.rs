@@ -7,7 +7,7 @@ mod self_test;
 mod site;
 mod words;
 
-pub use list::{LessonQuiz, QuestionList, first_open};
+pub use list::{LessonQuiz, QuestionList};
 pub use review::Review;
 pub use self_test::SelfTest;
 pub use site::announce_from;

@@ -1,7 +1,7 @@
 //! The review page: what the reader's cards say, and behind one button, the questions.
 
 use super::{
-    list::questions,
+    list::{questions, use_credits},
     result::{self, folded_list, use_screen},
     site::quiz_context,
     words::{self, words},
@@ -12,7 +12,7 @@ use crate::{
         kinds::{self, QuestionProps, QuizContext, card, feedback},
     },
     ui::{
-        hooks::use_window_event,
+        credits::use_redraw_on,
         spans::with_code,
         storage::{Area, memory},
         translatable::translatable,
@@ -50,10 +50,9 @@ pub fn Review(QuizProps { data }: &QuizProps) -> Html {
     let root = use_screen(usize::from(shows_result));
 
     // Another tab may have moved cards, or the page from which the reader has come back.
-    let redraw = use_force_update();
-    let redraw = Callback::from(move |_| redraw.force_update());
-    use_window_event("storage", redraw.clone());
-    use_window_event("pageshow", redraw);
+    use_redraw_on("storage");
+    use_redraw_on("pageshow");
+    let credits = use_credits(&quiz);
 
     let set_current = current.setter();
     let set_begun = has_begun.setter();
@@ -69,7 +68,7 @@ pub fn Review(QuizProps { data }: &QuizProps) -> Html {
     };
     translatable(html! {
         <div class="fl fl-quiz fl-whole-page" lang={data.lang.as_tag()} ref={root}>
-            { questions(&quiz, *current, &show, true) }
+            { questions(&quiz, &credits, *current, &show, true) }
             <div class="fl-quiz-result">if shows_result { { view(data, &quiz, button) } }</div>
         </div>
     })
@@ -82,8 +81,9 @@ struct Rows<'a> {
     missed: Vec<Html>,
     known: Vec<Html>,
     untried: Vec<Html>,
-    /// The missed points of interviews that are about none of these topics.
-    left_out: Vec<&'a Point<String>>,
+    /// The points that an interview answer has left out. A point says more than its topic's questions ask, so only a
+    /// better answer takes it off this list.
+    left_out: Vec<Html>,
 }
 
 /// The points that the reader's interview answers have left out.
@@ -97,13 +97,20 @@ fn left_out(data: &QuizData) -> Vec<&Point<String>> {
         .collect()
 }
 
-fn left_out_note(data: &QuizData, point: &Point<String>) -> Html {
-    html! { <p data-missed="">{ words(data.lang).left_out }{ result::quoted(&point.text) }</p> }
+fn left_out_row(data: &QuizData, quiz: &QuizContext, point: &Point<String>) -> Html {
+    let page = data.listed.as_ref().and_then(|all| all.get(&point.misconception)?.page.as_ref());
+    html! {
+        <li>
+            <p data-missed="">{ with_code(&point.text) }</p>
+            { page.and_then(|page| feedback::read_why(quiz, page)) }
+        </li>
+    }
 }
 
 fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
     let memory = (!data.still).then(memory);
-    let mut rows = Rows { left_out: left_out(data), ..Rows::default() };
+    let left_out = left_out(data).into_iter().map(|point| left_out_row(data, quiz, point));
+    let mut rows = Rows { left_out: left_out.collect(), ..Rows::default() };
     for topic in &data.topics {
         let Some(listed) = data.listed.as_ref().and_then(|all| all.get(&topic.id)) else {
             continue;
@@ -111,8 +118,6 @@ fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
         let card = memory.as_ref().and_then(|memory| memory.card(&topic.id));
         let is_named = memory.as_ref().is_some_and(|memory| !memory.named_by(topic).is_empty());
         let belief = data.beliefs.get(&topic.id).filter(|_| is_named);
-        let points = rows.left_out.extract_if(.., |point| point.misconception == topic.id);
-        let points: Vec<Html> = points.map(|point| left_out_note(data, point)).collect();
         // A named belief has its link in its card.
         let section = listed.page.as_ref().filter(|_| belief.is_none());
 
@@ -123,7 +128,6 @@ fn rows<'a>(data: &'a Rc<QuizData>, quiz: &QuizContext) -> Rows<'a> {
                 } else {
                     <p>{ with_code(&listed.name) }</p>
                 }
-                { for points }
                 { section.and_then(|section| feedback::read_why(quiz, section)) }
             </li>
         };
@@ -147,7 +151,7 @@ fn named_belief(
 ) -> Html {
     if let Some((question, answer)) = last_answer(data, topic) {
         let quiz = Rc::new(quiz_context(data, vec![question.clone()]));
-        let props = QuestionProps { quiz, place: 0, is_current: false, next: None };
+        let props = QuestionProps::alone(quiz, 0, false);
         let card = result::card(&props, &answer, Some(result::subject(&props)));
         return result::belief(belief, card::invitation(&props, &answer), card);
     }
@@ -189,14 +193,14 @@ fn view(data: &Rc<QuizData>, quiz: &QuizContext, button: Html) -> Html {
             <ul class="fl-beliefs" data-ideas="held">{ for named.into_iter().map(|(_, row)| row) }</ul>
             <div class="fl-result-buttons">{ button }</div>
             { folded_list("held", &words::missed_or_guessed(missed.len(), lang), !has_beliefs, missed) }
-            { for left_out.into_iter().map(|point| left_out_note(data, point)) }
+            { folded_list("left-out", &words::left_out(left_out.len(), lang), true, left_out) }
             { folded_list("known", &words::got_right(known.len(), lang), known.len() <= OPEN_ROWS_MAX, known) }
             { folded_list("new", &words::not_tried(untried.len(), lang), false, untried) }
         </>
     }
 }
 
-fn head(data: &QuizData, Rows { named, missed, known, .. }: &Rows<'_>) -> Html {
+fn head(data: &QuizData, Rows { named, missed, known, left_out, .. }: &Rows<'_>) -> Html {
     let lang = data.lang;
     let tried = named.len() + missed.len() + known.len();
     if tried == 0 {
@@ -207,6 +211,8 @@ fn head(data: &QuizData, Rows { named, missed, known, .. }: &Rows<'_>) -> Html {
         words::beliefs_found(named.len(), lang)
     } else if !missed.is_empty() {
         words::ideas_to_practice(missed.len(), lang)
+    } else if !left_out.is_empty() {
+        words::ideas_to_practice(left_out.len(), lang)
     } else {
         words(lang).nothing_missed.to_owned()
     };

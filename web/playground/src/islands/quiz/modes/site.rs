@@ -9,6 +9,7 @@ use crate::{
     opener::{LabPage, put_away},
     surface::static_view,
     ui::{
+        credits::credits_on_page,
         events::{AnswerDetail, PageEvent},
         props::{from_json, to_json},
         share,
@@ -18,12 +19,12 @@ use crate::{
 };
 use fencelab_diagram::{layout::FigureAxis, paint::drawing};
 use fencelab_lesson::{
-    question::{Answer, Question},
+    question::{Answer, Credit, Credits, Question},
     record::{KeptText, Store, StoredAnswer, key},
     review::{BeliefView, CheckedAnswer, FigureData},
 };
 use gloo_events::EventListener;
-use std::rc::Rc;
+use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::JsCast;
 use web_sys::StorageEvent;
 use yew::prelude::*;
@@ -40,7 +41,7 @@ pub fn quiz_context(data: &Rc<QuizData>, questions: Vec<Question<String>>) -> Qu
         heading: if data.mode() == Mode::Lesson { "h3" } else { "h2" },
         shows_text: data.shows_text,
         is_still: data.still,
-        host: Box::new(Site { data: data.clone() }),
+        host: Box::new(Site { data: data.clone(), latest: RefCell::default() }),
     }
 }
 
@@ -79,6 +80,8 @@ fn answer_detail(lesson: &str, question: &Question<String>, graded: &Graded) -> 
 
 struct Site {
     data: Rc<QuizData>,
+    /// The credits of this visit's answers, which storage may not have.
+    latest: RefCell<Credits>,
 }
 
 impl Site {
@@ -164,8 +167,24 @@ impl Host for Site {
             is_in_review: self.data.mode() == Mode::Review,
         };
         let is_saved = memory().answered(answer, &self.data.topics);
+        self.latest.borrow_mut().insert(question.id.clone(), Credit::of_latest(graded.is_right));
         announce(&self.data.lesson, question, graded);
         is_saved
+    }
+
+    /// Where no host scores an attempt, the answer on the screen counts.
+    fn credits(&self, questions: &[Question<String>]) -> Credits {
+        let mut credits = self.latest.borrow().clone();
+        credits.extend(credits_on_page().unwrap_or_default());
+        for question in questions {
+            if !credits.contains_key(&question.id)
+                && let Some(answer) = self.stored_answer(question)
+            {
+                let credit = Credit::of_latest(question.was_solved_by(&answer));
+                credits.insert(question.id.clone(), credit);
+            }
+        }
+        credits
     }
 
     fn draft(&self, question: &Question<String>) -> Option<Box<dyn Draft>> {

@@ -27,7 +27,6 @@ fencelab_lesson::texts! {
             en: "When an answer points to one, it's listed here until you get another question on it right.",
         },
         nothing_missed = { zh: "做过的都答对了", en: "You have nothing to put right" },
-        left_out = { zh: "面试题里，你漏了这一点：", en: "Your interview answer left this out: " },
         practice = { zh: "现在就练", en: "Practice now" },
     }
 
@@ -35,6 +34,14 @@ fencelab_lesson::texts! {
     pub fn first_score(right: usize, count: usize) = {
         zh: "第一次自测：{count}题答对{right}题",
         en: "{right} of {count} in the first test",
+    },
+    pub fn score_stays(right: usize, count: usize) = {
+        zh: "成绩只算第一次作答，仍是{count}题答对{right}题。",
+        en: "Only your first answers count, so your score stays {right} of {count}.",
+    },
+    pub fn left_out(count: usize) = {
+        zh: "面试题里漏讲的（{count}）",
+        en: "{count} that your interview answer left out",
     },
     pub fn got_wrong(count: usize) = { zh: "答错的（{count}）", en: "{count} that you got wrong" },
     pub fn more_got_wrong(count: usize) = {

@@ -37,7 +37,10 @@ pub fn use_progress(props: &QuestionProps, state: &ExerciseState, passes: bool) 
         let is_saved = is_saved.setter();
         let is_answered = is_answered.clone();
         Callback::from(move |graded: Graded| {
-            if !is_answered.replace(true) {
+            // Another tab may have given up, and then its solution has come here as the reader's text.
+            if !is_answered.replace(true)
+                && props.quiz.host.stored_answer(props.question()).is_none()
+            {
                 let is_kept = props.quiz.host.save_answer(props.question(), &graded.answer, false);
                 let is_reported = props.quiz.host.report(props.question(), &graded);
                 is_saved.set(is_kept && is_reported);

@@ -10,9 +10,15 @@ use crate::{
             words::{self, words},
         },
     },
-    ui::storage::{Area, memory},
+    ui::{
+        credits::credits_on_page,
+        storage::{Area, memory},
+    },
 };
-use fencelab_lesson::{question::Answer, review::BeliefView};
+use fencelab_lesson::{
+    question::{Answer, Credit},
+    review::BeliefView,
+};
 use std::cmp::Reverse;
 use yew::prelude::*;
 
@@ -101,6 +107,7 @@ pub fn view(
     html! {
         <>
             { head(data, &findings, questions.len(), gone.len(), test.shows_first) }
+            { score_that_counts(data, right.len(), questions.len()) }
             <ul class="fl-beliefs" data-ideas="held">{ for belief_rows }</ul>
             { folded_list("gone", &words::beliefs_gone(gone.len(), lang), true, gone_rows.collect()) }
             { folded_list("wrong", &wrong_title(wrong.len(), lang), beliefs.is_empty(), answer_rows(wrong)) }
@@ -125,6 +132,18 @@ pub fn view(
                 { words(lang).stays_here }
             </p>
         </>
+    }
+}
+
+/// Says what a host has been told, if that isn't this result: only first answers score there.
+fn score_that_counts(data: &QuizData, right: usize, count: usize) -> Html {
+    let credits = credits_on_page().unwrap_or_default();
+    let earned = credits.values().filter(|credit| **credit == Credit::Earned).count();
+    let is_shown = credits.is_empty() || (earned == right && credits.len() == count);
+    html! {
+        <p class="fl-credit" hidden={is_shown}>
+            if !is_shown { { words::score_stays(earned, credits.len(), data.lang) } }
+        </p>
     }
 }
 

@@ -14,7 +14,11 @@ use crate::{
         kinds::{QuestionProps, QuizContext, form, options, single_click},
     },
     ui::{
-        hooks::use_window_event, list::each, note::note, translatable::translatable,
+        credits::{CREDITS_CHANGED, use_redraw_on},
+        hooks::use_window_event,
+        list::each,
+        note::note,
+        translatable::translatable,
         words as common_words,
     },
 };
@@ -43,14 +47,10 @@ pub fn SelfTest(QuizProps { data }: &QuizProps) -> Html {
         })
     };
     use_window_event("storage", follow_other_tab);
+    use_redraw_on(CREDITS_CHANGED);
 
     let questions: Vec<_> = (0..count)
-        .map(|place| QuestionProps {
-            quiz: quiz.clone(),
-            place,
-            is_current: place == current,
-            next: None,
-        })
+        .map(|place| QuestionProps::alone(quiz.clone(), place, place == current))
         .collect();
 
     let lang = data.lang;
@@ -108,7 +108,7 @@ fn paper(data: &Rc<QuizData>) -> Html {
         ..quiz_context(data, data.quiz.items.clone())
     });
     each((0..quiz.questions.len()).map(|place| {
-        let props = QuestionProps { quiz: quiz.clone(), place, is_current: false, next: None };
+        let props = QuestionProps::alone(quiz.clone(), place, false);
         let options = options::view(&props, &Answer::Nothing, false, false, &Callback::noop());
         form(
             &props,
