@@ -19,7 +19,7 @@ test.use({ permissions: ["clipboard-read", "clipboard-write"] });
 async function snippets(page: Page): Promise<string[]> {
   const copied = [];
   for (const place of [0, 1]) {
-    await page.locator(".copies button").nth(place).click();
+    await page.locator(".snippets button").nth(place).click();
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
   }
   return copied;

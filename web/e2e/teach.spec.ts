@@ -241,7 +241,7 @@ for (const lang of LANGS) {
     }
     expect(rows).toHaveLength(10);
     const sections = await page.locator("main section").evaluateAll((all) => all.map(({ id }) => id));
-    expect(sections).toEqual(["class", "self-test", "packages", "embed", "address", "homework", "questions"]);
+    expect(sections).toEqual(["class", "self-test", "scoring", "packages", "embed", "address", "homework", "questions"]);
   });
 
   test(`${lang}: each embed has a label of its own, which says if there's no score, and the default has one`, async ({ page }) => {

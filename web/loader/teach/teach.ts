@@ -30,6 +30,7 @@ export function open(at: HTMLElement, tools: Tools): void {
   if (!group || !choice || !preview || !snippets || !warning) return;
 
   let measuring: AbortController | undefined;
+  let shown: Snippet[] = [];
   const show = (): void => {
     const [lesson = "", name = ""] = choice.value.split("/");
     const chosen = choice.selectedOptions[0];
@@ -43,7 +44,8 @@ export function open(at: HTMLElement, tools: Tools): void {
     let height = 0;
     const page = snippet(words.page, (place) => forPage(embed, place), tools);
     const lms = snippet(words.lms, (place) => forLms(embed, place, height), tools);
-    snippets.replaceChildren(page.button, page.code, lms.button, lms.code);
+    snippets.replaceChildren(page.button, page.code, warning, lms.button, lms.code);
+    shown = [page, lms];
     page.show();
 
     // Safari copies only during the click, so the height has to be known by then.
@@ -64,7 +66,10 @@ export function open(at: HTMLElement, tools: Tools): void {
   };
   group.addEventListener("change", showGroup);
   for (const field of [choice, first]) field?.addEventListener("change", show);
-  addEventListener(ADDRESS_CHANGED, show);
+  // The buttons stay, because a click on one of them may be what has ended the typing of that address.
+  addEventListener(ADDRESS_CHANGED, () => {
+    for (const { button, show } of shown) if (!button.disabled) show();
+  });
   // The preview comes from this site, whatever its public address is.
   document.head.append(script(new URL("embed.js", ownRoot).href));
   showGroup();
@@ -80,8 +85,12 @@ interface Snippet {
 // place of its answers.
 function snippet(label: string, textFor: (place: string) => string, tools: Tools): Snippet {
   const code = Object.assign(document.createElement("pre"), { translate: false });
-  const show = (): void => code.replaceChildren(textFor(Math.random().toString(36).slice(2, 8)));
   let isCopied = false;
+  const show = (): void => {
+    code.textContent = textFor(Math.random().toString(36).slice(2, 8));
+    button.textContent = label;
+    isCopied = false;
+  };
   const button = tools.copyButton(label, WORDS[tools.langOf(document.body)].copied, () => {
     if (isCopied) show();
     isCopied = true;

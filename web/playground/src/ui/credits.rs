@@ -37,9 +37,22 @@ pub fn credit_note(credit: Credit, is_right: Option<bool>, lang: Lang) -> Html {
     let words = words(lang);
     let text = match (is_right, credit) {
         (Some(true), Credit::Lost) => words.first_answer_was_wrong,
-        (Some(true), Credit::Missed) => words.has_no_point,
+        (Some(true), Credit::Missed) => words.was_marked_wrong,
         (Some(false), Credit::Earned) => words.point_stays,
         _ => "",
     };
+    note(text)
+}
+
+/// The same for an exercise whose goals are met. If it has more than one try, only giving up loses its point.
+pub fn note_of_solved(credit: Credit, has_one_try: bool, lang: Lang) -> Html {
+    note(match credit {
+        Credit::Lost if has_one_try => words(lang).first_answer_was_wrong,
+        Credit::Lost | Credit::Missed => words(lang).saw_solution,
+        Credit::Unanswered | Credit::Earned => "",
+    })
+}
+
+fn note(text: &'static str) -> Html {
     html! { <p class="fl-credit" hidden={text.is_empty()}>{ text }</p> }
 }

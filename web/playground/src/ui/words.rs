@@ -135,9 +135,13 @@ fencelab_lesson::texts! {
             zh: "这道题不得分：只算第一次作答，那次没答对。",
             en: "No point for this one: only your first answer counts, and that wasn't right.",
         },
-        has_no_point = {
-            zh: "这道题还没得分：你看过解法，或者作答时它被判为答错。",
-            en: "No point for this one: you asked for the solution, or your answer was marked wrong at the time.",
+        saw_solution = {
+            zh: "这道题不得分，因为你看过解法。",
+            en: "No point for this one, because you asked for the solution.",
+        },
+        was_marked_wrong = {
+            zh: "这道题还没得分：作答时它被判为答错。再答一次就能得分。",
+            en: "No point yet: this was marked wrong when you answered. Answer again to earn it.",
         },
         point_stays = { zh: "之前答对得的分仍然有效。", en: "You keep the point from your earlier answer." },
         not_saved = {

@@ -74,8 +74,8 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
             }
             p.first-answers-warning hidden {
                 (pick!(lang,
-                    zh: "只算第一次作答，前提是答案存得下来。在无痕窗口等禁用存储的地方，iframe刷新后就忘了答案，学生可以重答。这时页面会告诉学生，分数会带上trusted: false。网页代码会改用你的页面的存储。",
-                    en: "First answers need a place to be kept. Where storage is blocked, as in a private window, a plain frame forgets them at a reload, and the student can answer again. The frame then says so, and its score has trusted: false. The code for a web page keeps them in your page's storage."))
+                    zh: "下面的iframe把第一次作答存在学生的浏览器里。无痕窗口不让存，学生刷新后就能重答。这时页面会说明成绩不可信，分数也会带上trusted: false。上面的网页代码和课件包没有这个问题。",
+                    en: "The frame below keeps first answers in the student's browser. A private window blocks that, so a student can reload and answer again. The frame then says that its score can't be trusted, and sends trusted: false. The snippet above and the packages don't have this gap."))
             }
             div.snippets {}
             p.hint {

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     board::AnswerBoard,
     ui::{
-        credits::credit_note, list::each, note::unsaved_warning, share::use_changes,
+        credits::note_of_solved, list::each, note::unsaved_warning, share::use_changes,
         spans::with_code, translatable::translatable,
     },
 };
@@ -85,7 +85,7 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>
-            <div role="status">{ credit_note(props.credit, is_right.then_some(true), lang) }</div>
+            <div role="status">{ is_right.then(|| note_of_solved(props.credit, props.question().has_one_try(), lang)) }</div>
             <div>{ other_order.switch.filter(|_| !is_right) }</div>
             <p class={if props.question().has_one_try() { "fl-first-counts" } else { "fl-hidden" }}>{ words.first_counts }</p>
             { options(props, state, &act) }
