@@ -232,7 +232,7 @@ const LAYERS: [Folder; 17] = [
         path: "web/playground/src/islands/quiz/kinds",
         layers: &[
             "ui/words | ui/list | ui/listing | ui/spans | ui/note | ui/translatable | ui/hooks",
-            "ui/share/use_changes | surface | board",
+            "ui/share/use_changes | ui/credits/credit_note | ui/credits/exercise_note | surface | board",
             "islands/quiz/kinds",
         ],
         imports_min: 50,

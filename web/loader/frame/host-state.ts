@@ -19,6 +19,8 @@ export interface Versions {
 export class HostState {
   // Today's questions, and those of a restored state that the lesson no longer has.
   #fingerprints: Fingerprint[];
+  // The states that this page has written or restored. Their drafts are older than those on the page.
+  readonly #known = new Set<string>();
 
   constructor(
     readonly attempt: FrameAttempt,
@@ -43,7 +45,10 @@ export class HostState {
     const parts = { ...answers, kept, began, fingerprints: fitted(this.#fingerprints, this.versions.current) };
     for (;;) {
       const state = packed(lesson, parts);
-      if (state.length <= STATE_MAX || kept.length + first.length === 0) return state;
+      if (state.length <= STATE_MAX || kept.length + first.length === 0) {
+        this.#known.add(state);
+        return state;
+      }
       if (first.length > 0 && kept.every((entry) => rank(entry) === 0)) first.shift();
       else kept.pop();
     }
@@ -69,7 +74,9 @@ export class HostState {
       if (answered.length > 0)
         attempt.beginWith(began ?? unlistedQuestions(attempt.lesson, answered, attempt.questions));
       this.#fingerprints = state.fingerprints;
-      keepAll(kept.filter(([key, value]) => !newKeys.has(key) || (isOfLevel(key) && saysSolved(value))));
+      const work = kept.filter(([key, value]) => !newKeys.has(key) || (isOfLevel(key) && saysSolved(value)));
+      if (!this.#known.has(text)) keepAll(work);
+      this.#known.add(text);
     } catch {
       // Another version has written it, or something else did.
     }

@@ -62,9 +62,10 @@ export function scoreNotes(attempt: FrameAttempt, tools: Tools): () => void {
     if (mistake) showAtTop(mistake, attempt.tries.length === 0);
     if (mistake) document.body.toggleAttribute("data-refused", mistake.isConnected);
 
-    // A single quiz has its own total.
     const islands = [...document.querySelectorAll(SCORED)].filter((island) => !island.querySelector("[data-unscored]"));
-    if (islands.length < 2 || score.answered === 0) return total.remove();
+    // One quiz of several questions has its own total, and in the frame of one question, its mark says it all.
+    const hasTotal = islands.length < 2 && (score.questions > 1 || document.body.matches(".embed"));
+    if (hasTotal || score.answered === 0) return total.remove();
     total.textContent = scoreLine(score, lang);
     if (islands.at(-1)?.nextSibling !== total) islands.at(-1)?.after(total);
   };

@@ -4,8 +4,18 @@ export interface Unsent {
   state: string;
   // Whether the LMS had a record of the attempt.
   isStarted: boolean;
-  // The load of the LMS's page in which it was written.
+  // When the LMS's page in which it was written began to load.
   playerId: number;
+  // The time of its earliest first answer, if it has one.
+  beganAt?: number | undefined;
+}
+
+// An LMS doesn't name its attempts. But it hands a page every answer that was saved before, so a page that lacks the
+// other's earliest answer, although it was loaded later, has a new attempt.
+export function isSameAttempt(one: Unsent, other: Unsent): boolean {
+  const lacks = ({ playerId, beganAt = Infinity }: Unsent, earliest = Infinity): boolean =>
+    earliest < playerId && earliest < beganAt;
+  return !lacks(one, other.beganAt) && !lacks(other, one.beganAt);
 }
 
 export class Backup {
@@ -42,10 +52,10 @@ export class Backup {
     this.#storage?.removeItem(this.#key);
   }
 
-  onOtherTab(take: (state: string) => void): void {
+  onOtherTab(take: (unsent: Unsent) => void): void {
     addEventListener("storage", ({ key, newValue }) => {
       const unsent = key === this.#key ? parse(newValue) : undefined;
-      if (unsent) take(unsent.state);
+      if (unsent) take(unsent);
     });
   }
 }

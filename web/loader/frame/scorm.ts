@@ -4,7 +4,7 @@ import type { Tools } from "../page/notes";
 import type { HostState } from "./host-state";
 import { Interactions } from "./interactions";
 import { EXIT, hasGoneOffline, isReachable, isStandIn, type Lms, SCORE, STATE, STATUS, type Values } from "./scorm-api";
-import { Backup } from "./scorm-backup";
+import { Backup, isSameAttempt, type Unsent } from "./scorm-backup";
 import { gradeNote, type Message } from "./scorm-note";
 import type { Visit } from "./visit";
 
@@ -36,8 +36,9 @@ export function connectScorm(lms: Lms, state: HostState, onChange: () => void, v
   session.start();
   // Otherwise the tab with fewer answers would overwrite the other's score. The LMS's page in this tab has to hear of
   // them too, since it hands its own copy to a frame that is loaded again.
-  backup.onOtherTab((text) => {
-    const { hasGained, isBehind } = state.restore(text);
+  backup.onOtherTab((unsent) => {
+    if (!isSameAttempt(unsent, session.unsent)) return;
+    const { hasGained, isBehind } = state.restore(unsent.state);
     if (hasGained || isBehind) session.save();
     onChange();
   });
@@ -145,11 +146,17 @@ class GradedSession {
   }
 
   #backUp(): boolean {
-    return this.backup.write({
+    return this.backup.write(this.unsent);
+  }
+
+  get unsent(): Unsent {
+    const { tries, began } = this.state.attempt;
+    return {
       state: this.state.text(),
       isStarted: isStarted(this.#status),
       playerId: this.lms.playerId,
-    });
+      beganAt: tries.find(({ question, given }) => given !== null && began.includes(question))?.at,
+    };
   }
 
   #values(): Values & { [STATUS]: string } {

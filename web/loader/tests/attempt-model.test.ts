@@ -1,7 +1,7 @@
 // One student answers in several tabs, reloads, loses saves, and meets a changed lesson. However the attempt is
 // carried, it comes to what the answers give in the order of time.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { type Credits, scoreOf } from "../attempt/attempt";
 import type { Credit } from "../generated";
 import { type Carrier, inElement, inLms, inStorage, type Page, type World, withSplice } from "./fake-carriers";
@@ -134,15 +134,19 @@ class Student {
   }
 }
 
+function tickEachSecond(context: TestContext): void {
+  let now = 1_000;
+  context.mock.method(Date, "now", () => {
+    now += 1_000;
+    return now;
+  });
+}
+
 for (const carrier of [inStorage, withSplice, inLms, inElement]) {
   test(`${carrier.name}: a first answer never changes, no answer is lost, and the screen has the score`, async (context) => {
     // Nothing here waits for a retry's timer.
     context.mock.timers.enable({ apis: ["setTimeout"] });
-    let now = 1_000;
-    context.mock.method(Date, "now", () => {
-      now += 1_000;
-      return now;
-    });
+    tickEachSecond(context);
 
     for (let seed = 1; seed <= SEEDS; seed += 1) {
       const failure = FAILURES[seed % FAILURES.length] ?? "down";
@@ -158,3 +162,16 @@ for (const carrier of [inStorage, withSplice, inLms, inElement]) {
     }
   });
 }
+
+test("a tab of an LMS's earlier attempt and one of its new attempt keep their answers apart", async (context) => {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  tickEachSecond(context);
+  const world: World = { tabs: new FakeTabs(), firstCounts: true, isOnline: true, failure: "down" };
+  const attempts = [new Student(world, inLms, 1), new Student(world, inLms, 2)];
+  for (const student of [...attempts, ...attempts]) {
+    if (student.pages.size === 0) await student.open();
+    await student.answer(student.pick([...student.pages.keys()]));
+    await world.tabs.deliverAll();
+  }
+  for (const student of attempts) await student.settle();
+});

@@ -387,3 +387,18 @@ test("a second state, such as another tab's, keeps the work on the page", () => 
   attempt.restore(stateOf({ answered: ["a"], right: ["a"] }));
   assert.equal(localStorage.getItem(`${PREFIX}figure`), "lease 13s");
 });
+
+test("a state that the page has had before brings back no older draft, and no answer after “Take it again”", () => {
+  const earlier = resume("");
+  for (const name of ["figure", "quiz:a"]) localStorage.setItem(PREFIX + name, "earlier");
+  answerRight(earlier, "a");
+  const atLaunch = earlier.state();
+
+  const attempt = resume(atLaunch);
+  answerRight(attempt, "b");
+  const reported = attempt.state();
+  localStorage.setItem(`${PREFIX}figure`, "later");
+  localStorage.removeItem(`${PREFIX}quiz:a`);
+  for (const state of [atLaunch, reported]) attempt.restore(state);
+  assert.deepEqual({ ...localStorage }, { [`${PREFIX}figure`]: "later" });
+});

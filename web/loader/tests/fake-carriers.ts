@@ -88,7 +88,6 @@ export function withSplice(world: World): Carrier {
 // Like Moodle, the LMS's page has a copy of the record, and sends only what has changed since its last commit.
 export function inLms(world: World): Carrier {
   const record: Values = { "cmi.core.student_id": "ada", [`${INTERACTIONS}_count`]: "0" };
-  let launches = 0;
   const launch = () => {
     const values = { ...record };
     let changed: Values = {};
@@ -108,7 +107,6 @@ export function inLms(world: World): Carrier {
       LMSCommit: commit,
       LMSFinish: commit,
     };
-    launches += 1;
     // Only resource timing tells of a commit that was dropped.
     const PerformanceObserver = class {
       constructor(readonly hear: (list: object) => void) {}
@@ -117,7 +115,7 @@ export function inLms(world: World): Carrier {
         queueMicrotask(() => this.hear({ getEntries: () => [request] }));
       }
     };
-    return { API, PerformanceObserver, performance: { timeOrigin: launches, now: () => 0 } };
+    return { API, PerformanceObserver, performance: { timeOrigin: Date.now(), now: () => 0 } };
   };
 
   const open = (tab: FakeTab, lesson: Lesson): Page => {

@@ -230,10 +230,10 @@ test("a restored answer shows and scores by the key that's there, and only for i
   }
 });
 
-test("on the manual's page, a second tab doesn't replace a wrong first answer", async (context) => {
+test("with the released manual's script, a second tab doesn't replace a wrong first answer", async (context) => {
   const reader = await browser.newContext();
   context.after(() => reader.close());
-  const html = example('<fencelab-quiz id="week7"');
+  const html = read("tests/documented/pages/quiz.html");
   await reader.route("http://localhost/**", (route) => {
     const { pathname } = new URL(route.request().url());
     return route.fulfill(

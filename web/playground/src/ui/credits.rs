@@ -44,12 +44,13 @@ pub fn credit_note(credit: Credit, is_right: Option<bool>, lang: Lang) -> Html {
     note(text)
 }
 
-/// The same for an exercise whose goals are met. If it has more than one try, only giving up loses its point.
-pub fn note_of_solved(credit: Credit, has_one_try: bool, lang: Lang) -> Html {
+/// Says why an exercise has no point. Unless it has only one try, giving up is the only way to lose that.
+pub fn exercise_note(credit: Credit, is_solved: bool, has_one_try: bool, lang: Lang) -> Html {
     note(match credit {
         Credit::Lost if has_one_try => words(lang).first_answer_was_wrong,
-        Credit::Lost | Credit::Missed => words(lang).saw_solution,
-        Credit::Unanswered | Credit::Earned => "",
+        Credit::Lost => words(lang).saw_solution,
+        Credit::Missed if is_solved => words(lang).saw_solution,
+        Credit::Missed | Credit::Unanswered | Credit::Earned => "",
     })
 }
 

@@ -50,7 +50,7 @@ fencelab_lesson::texts! {
     },
     pub fn not_known(count: usize) = { zh: "还不会的（{count}）", en: "{count} that you didn't know" },
     pub fn missed_or_guessed(count: usize) = {
-        zh: "答错、猜对或漏讲的（{count}）",
+        zh: "还要再练的（{count}）",
         en: "{count} that you missed or guessed",
     },
     pub fn got_right(count: usize) = { zh: "答对的（{count}）", en: "{count} that you got right" },

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     board::AnswerBoard,
     ui::{
-        credits::note_of_solved, list::each, note::unsaved_warning, share::use_changes,
+        credits::exercise_note, list::each, note::unsaved_warning, share::use_changes,
         spans::with_code, translatable::translatable,
     },
 };
@@ -85,10 +85,10 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>
-            <div role="status">{ is_right.then(|| note_of_solved(props.credit, props.question().has_one_try(), lang)) }</div>
             <div>{ other_order.switch.filter(|_| !is_right) }</div>
             <p class={if props.question().has_one_try() { "fl-first-counts" } else { "fl-hidden" }}>{ words.first_counts }</p>
             { options(props, state, &act) }
+            <div role="status">{ exercise_note(props.credit, is_right, props.question().has_one_try(), lang) }</div>
             <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&change.smallest) }{ " " }{ props.text(&props.question().explain) }</p>
             <div class="fl-foot">
                 <button type="button" name="reset" disabled={!state.is_changed()} onclick={open(&act, &change.timeline)}>{ buttons.reset }</button>
