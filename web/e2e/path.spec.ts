@@ -63,12 +63,9 @@ test("the interview covers its answer, outlasts a reload, follows up on what was
   await expect(page.locator("[data-ideas=held] li")).toHaveText([
     /Retries with an equal token/,
     /Where the token has to be checked/,
+    /Making a job happen once/,
   ]);
-  await expect(page.locator("[data-missed]:visible")).toHaveText([
-    /left this out: “The equal token: /,
-    /left this out: “The limit: /,
-    /left this out: “The check: /,
-  ]);
+  await expect(page.locator("[data-missed]:visible")).toHaveText([/^The check: /, /^The equal token: /, /^The limit: /]);
   await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);
 });
 

@@ -85,9 +85,9 @@ pub fn Exercise(ExerciseProps { question: props, change }: &ExerciseProps) -> Ht
             <p class="fl-so-far" role="status" data-right={is_right.then_some("true")}>
                 <strong>{ verdict }</strong>{ " " }{ with_code(&reason) }
             </p>
-            <div>{ other_order.switch.filter(|_| !is_right) }</div>
             <p class={if props.question().has_one_try() { "fl-first-counts" } else { "fl-hidden" }}>{ words.first_counts }</p>
             { options(props, state, &act) }
+            <div>{ other_order.switch.filter(|_| !is_right) }</div>
             <div role="status">{ exercise_note(props.credit, is_right, props.question().has_one_try(), lang) }</div>
             <p class={classes!("fl-why", hidden(!is_right))}>{ smaller }{ " " }{ with_code(&change.smallest) }{ " " }{ props.text(&props.question().explain) }</p>
             <div class="fl-foot">
