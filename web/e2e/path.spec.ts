@@ -65,7 +65,11 @@ test("the interview covers its answer, outlasts a reload, follows up on what was
     /Where the token has to be checked/,
     /Making a job happen once/,
   ]);
-  await expect(page.locator("[data-missed]:visible")).toHaveText([/^The check: /, /^The equal token: /, /^The limit: /]);
+  await expect(page.locator("[data-missed]:visible")).toHaveText([
+    /^The check: /,
+    /^The equal token: /,
+    /^The limit: /,
+  ]);
   await expect(page.locator("[data-ideas=known] li")).toHaveCount(0);
 });
 

@@ -92,12 +92,46 @@ test("all kinds share one score, one state and a total", async () => {
   assert.equal(await restored.locator("[data-item=several] input:checked").count(), 2);
   await restored.evaluate((element) => element.setAttribute("attempts", "first"));
   await restored.getByText("Total: 2 of 4 right.").waitFor();
+  assert.deepEqual(errors, []);
+});
 
-  // As after a wrong button, and then the right one.
-  const missedFirst = JSON.parse(state);
-  Object.assign(missedFirst.answers.at(-1), { tries: ["", heard.at(-1).text], times: [1, 2] });
-  await restored.evaluate((element, state) => void Object.assign(element, { state }), JSON.stringify(missedFirst));
-  await restored.getByText("Total: 1 of 4 right.").waitFor();
-  assert.match(await restored.locator(".fl-change .fl-credit").textContent(), /only your first answer counts/);
+const story = (rule) => `lock L  lease 10s
+store S  accepts ${rule}
+0s   A acquire
+1s   A pause 15s
+2s   A write "price 90"
+11s  B acquire
+13s  B write "price 95"
+expect A rejected`;
+
+const WITH_BUTTONS = [
+  "~~~fencelab-quiz attempts=first\nMake the store stop A.\n",
+  "```timeline",
+  story("any"),
+  "```\n\n```timeline solution",
+  story("token > seen"),
+  "```\n~~~\n",
+].join("\n");
+
+test("a restored exercise whose first button was wrong says that it has no point", async () => {
+  const html = RENDERERS.remark(WITH_BUTTONS);
+  const file = join(place, "buttons.html");
+  writeFileSync(
+    file,
+    `<!doctype html><meta charset="utf-8">${html}${html}<script src="node_modules/fencelab/script/quiz.js"></script>`,
+  );
+  const { tab, errors } = await openTab(browser);
+  await tab.goto(pathToFileURL(file).href);
+  const [quiz, restored] = [tab.locator("fencelab-quiz").first(), tab.locator("fencelab-quiz").last()];
+  await quiz.getByRole("button", { name: "skip repeated keys" }).click();
+  await quiz.getByText("No point for this one").waitFor();
+  await quiz.getByRole("button", { name: "token >" }).click();
+  await quiz.locator("[data-right=true]").waitFor();
+
+  const state = await quiz.evaluate((element) => element.state);
+  await restored.evaluate((element, state) => void Object.assign(element, { state }), state);
+  await restored.locator("[data-right=true]").waitFor();
+  assert.match(await restored.locator(".fl-credit").textContent(), /only your first answer counts/);
+  assert.equal(await restored.evaluate(({ score }) => score.score), 0);
   assert.deepEqual(errors, []);
 });

@@ -265,8 +265,7 @@ test("a misspelt `attempts` is a mistake, except in an attempt that the page res
   const restore = `<script>
     addEventListener("fencelab-ready", ({ target }) => target.id && (target.state = ${JSON.stringify(STORED)}));
   </script>`;
-  const quiz = (id) =>
-    `<fencelab-quiz ${id} attempts="frist"><script type="text/markdown">${TWO}</script></fencelab-quiz>`;
+  const quiz = (id) => RENDERERS.remark(TWO).replace("<fencelab-quiz", `$& ${id} attempts="frist"`);
   const { quizzes } = await open(context, restore + quiz("id=begun") + quiz("") + SCRIPT, /doesn't know attempts/);
   await quizzes.first().locator("[data-chosen]").waitFor({ state: "attached" });
   assert.equal(await quizzes.first().evaluate(({ score }) => score.score), 0.5);
