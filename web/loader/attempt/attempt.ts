@@ -11,7 +11,7 @@ export interface Try {
   // In milliseconds since 1970. Up to 887b4642, no time was stored: those tries count up from 0, and so come first.
   at: number;
   isRight: boolean;
-  // The answer, in its carrier's words. `null` if that has none for it.
+  // What was answered: a response code in a frame, and marks of options in the element. `null` if nothing is kept.
   given: string | null;
 }
 
@@ -27,17 +27,21 @@ export function withTry(attempt: Attempt, question: string, isRight: boolean, gi
   return [...attempt, { question, at, isRight, given }];
 }
 
-// The union of two copies. It's the same in either order, so tabs agree whichever hears of the other first.
-export function merged(one: Attempt, other: Attempt): Attempt {
-  const all = [...one, ...other].sort(compare);
+// The union of these copies, in the order of time. Their own order doesn't matter, so all tabs get the same result.
+export function merged(...copies: Attempt[]): Attempt {
+  const all = copies.flat().sort(compare);
   return all.filter((tried, index) => index === 0 || compare(tried, all[index - 1] as Try) !== 0);
 }
 
 // Of two tries at the same moment, the wrong one is taken for the first.
 function compare(one: Try, other: Try): number {
-  const rest = ({ question, given }: Try): string => JSON.stringify([question, given]);
-  const byVerdict = Number(one.isRight) - Number(other.isRight);
-  return one.at - other.at || byVerdict || Number(rest(one) > rest(other)) - Number(rest(one) < rest(other));
+  if (one.at !== other.at) return one.at - other.at;
+  if (one.isRight !== other.isRight) return one.isRight ? 1 : -1;
+
+  const oneAnswer = JSON.stringify([one.question, one.given]);
+  const otherAnswer = JSON.stringify([other.question, other.given]);
+  if (oneAnswer === otherAnswer) return 0;
+  return oneAnswer < otherAnswer ? -1 : 1;
 }
 
 export const triesAt = (attempt: Attempt, question: string): Try[] =>
@@ -68,9 +72,7 @@ export function scoreOf(credits: Credits): FencelabScore {
   };
 }
 
-// The tries that a carrier stands for if it only knows a question's first try, and whether any was right.
-export function triesFrom(first: Try | undefined, question: string, hasRightTry: boolean): Try[] {
-  if (!first) return [{ question, at: Number(hasRightTry), isRight: hasRightTry, given: null }];
-  if (first.isRight || !hasRightTry) return [first];
-  return [first, { question, at: first.at + 1, isRight: true, given: null }];
+// For a format that has only kept whether a question counts as right. A wrong try sorts before a right one.
+export function undatedTry(question: string, isRight: boolean): Try {
+  return { question, at: Number(isRight), isRight, given: null };
 }

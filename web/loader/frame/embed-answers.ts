@@ -1,7 +1,7 @@
 // Keeps an embed's answers in the browser, apart from those that were given on the site or in other embeds. So a question
 // shows as answered only where the host was sent a score for it.
 
-import { creditOf, type Try, triesAt, triesFrom } from "../attempt/attempt";
+import { creditOf, type Try, triesAt, undatedTry } from "../attempt/attempt";
 import { oneQuestionTasks } from "../course/one-question-quiz";
 import { LEVEL, PREFIX, saysSolved } from "../page/kept";
 import { type EmbedV1, entriesV1 } from "./embed-answers-v1";
@@ -117,7 +117,7 @@ export class EmbedAnswers implements Entries {
     const { answer } = keysOf(this.attempt.lesson, question);
     const isUnmarked = !isOnce && !answer.startsWith(PREFIX + LEVEL) && this.#own(answer) !== undefined;
     const isAnswered = isRight || isUnmarked || this.#own(`wrong:${question}`) !== undefined;
-    return isAnswered ? triesFrom(undefined, question, isRight) : [];
+    return isAnswered ? [undatedTry(question, isRight)] : [];
   }
 
   // The marks outlast the answer itself, which "Take it again" deletes. Returns whether they're stored.

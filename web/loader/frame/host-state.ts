@@ -1,6 +1,6 @@
 // Carries an attempt in the text that an LMS or a SPLICE host keeps. attempt-state.ts has its format.
 
-import { type Attempt, countedTry, merged, triesAt, triesFrom } from "../attempt/attempt";
+import { type Attempt, countedTry, merged, triesAt, undatedTry } from "../attempt/attempt";
 import type { Fingerprint } from "../page/fingerprints";
 import { all, GONE, keepAll, PREFIX, saysSolved } from "../page/kept";
 import { Renaming, type StoredEntry } from "../page/renaming";
@@ -69,7 +69,7 @@ export class HostState {
     try {
       const state = this.#read(text);
       const { answered, began, kept } = state;
-      theirs = merged([], this.#triesIn(state));
+      theirs = merged(this.#triesIn(state));
       attempt.merge(theirs);
       if (answered.length > 0)
         attempt.beginWith(began ?? unlistedQuestions(attempt.lesson, answered, attempt.questions));
@@ -118,9 +118,12 @@ export class HostState {
       const counts = right.includes(question);
       const answer = firstAnswers.get(question);
       const isPutRight = counts && !this.attempt.isOnce(question);
-      if (!answer || (answer.isRight !== counts && !isPutRight)) return triesFrom(undefined, question, counts);
+      if (!answer || (answer.isRight !== counts && !isPutRight)) return [undatedTry(question, counts)];
       const { isRight, code, at = Number(isRight) } = answer;
-      return triesFrom({ question, at, isRight, given: code }, question, counts);
+
+      const firstTry = { question, at, isRight, given: code };
+      const rightRetry = { question, at: at + 1, isRight: true, given: null };
+      return counts && !isRight ? [firstTry, rightRetry] : [firstTry];
     });
   }
 

@@ -130,7 +130,7 @@ fn missed_mark(point: &Point<String>) -> String {
 }
 
 /// Up to 841fec2e, a card named a missed point as `LESSON:POINT`. Version 0.1.1 wrote no `!ID`, so only its cards can tell.
-/// The point may have had the topic of another of `points` then.
+/// A point's topic may have changed since, so this looks at the cards of all `points`.
 fn is_on_card(
     point: &Point<String>,
     points: &[Point<String>],

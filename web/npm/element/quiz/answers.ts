@@ -89,7 +89,7 @@ export function triesIn(answers: Answer[], quiz: Quiz): Attempt {
     const judged = question ? judgedTries(all, question, quiz) : [];
     return judged.length > 0 ? judged : all;
   });
-  return merged(tries, []);
+  return merged(tries);
 }
 
 function judgedTries(tries: Try[], question: Question, quiz: Quiz): Try[] {

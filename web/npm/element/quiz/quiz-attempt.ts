@@ -73,7 +73,7 @@ export class QuizAttempt {
     return this.#state.answers.length > 0;
   }
 
-  // Has the answers judged for this quiz. Without `keepsAnswers`, a new attempt begins.
+  // Lets the module judge the answers for this quiz. Without `keepsAnswers`, a new attempt begins.
   open(quiz: Quiz, keepsAnswers = true): void {
     if (!keepsAnswers && this.hasBegun) {
       this.#state = newState();

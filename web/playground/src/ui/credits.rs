@@ -1,6 +1,6 @@
 //! Shows what the page's attempt counts. `web/loader/attempt/screen.ts` is the other side.
 
-use super::{hooks::use_window_event, props::from_json, words::words};
+use super::{props::from_json, words::words};
 use fencelab::wording::Lang;
 use fencelab_lesson::question::{Credit, Credits};
 use web_sys::Element;
@@ -25,13 +25,6 @@ pub fn credits_on_page() -> Option<Credits> {
     credits_on(&body)
 }
 
-/// Draws the component again whenever the window gets this event.
-#[hook]
-pub fn use_redraw_on(event: &'static str) {
-    let redraw = use_force_update();
-    use_window_event(event, Callback::from(move |_| redraw.force_update()));
-}
-
 /// Says what counts, if that isn't the answer on the screen. `is_right` is `None` while the screen has no verdict.
 pub fn credit_note(credit: Credit, is_right: Option<bool>, lang: Lang) -> Html {
     let words = words(lang);
@@ -41,12 +34,12 @@ pub fn credit_note(credit: Credit, is_right: Option<bool>, lang: Lang) -> Html {
         (Some(false), Credit::Earned) => words.point_stays,
         _ => "",
     };
-    note(text)
+    paragraph(text)
 }
 
 /// Says why an exercise has no point. Unless it has only one try, giving up is the only way to lose that.
 pub fn exercise_note(credit: Credit, is_solved: bool, has_one_try: bool, lang: Lang) -> Html {
-    note(match credit {
+    paragraph(match credit {
         Credit::Lost if has_one_try => words(lang).first_answer_was_wrong,
         Credit::Lost => words(lang).saw_solution,
         Credit::Missed if is_solved => words(lang).saw_solution,
@@ -54,6 +47,6 @@ pub fn exercise_note(credit: Credit, is_solved: bool, has_one_try: bool, lang: L
     })
 }
 
-fn note(text: &'static str) -> Html {
+fn paragraph(text: &'static str) -> Html {
     html! { <p class="fl-credit" hidden={text.is_empty()}>{ text }</p> }
 }

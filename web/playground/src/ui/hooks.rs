@@ -56,6 +56,13 @@ pub fn use_window_event(name: &'static str, callback: Callback<Event>) {
     });
 }
 
+/// Draws the component again whenever the window gets this event.
+#[hook]
+pub fn use_redraw_on(event: &'static str) {
+    let redraw = use_force_update();
+    use_window_event(event, Callback::from(move |_| redraw.force_update()));
+}
+
 /// Calls back once the browser has drawn its next frame.
 pub fn after_paint(callback: impl FnOnce() + 'static) {
     let before_paint = Closure::once_into_js(move || Timeout::new(0, callback).forget());

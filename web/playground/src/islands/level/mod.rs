@@ -23,8 +23,9 @@ use crate::{
         viewport::{WIDTH, use_view},
     },
     ui::{
-        credits::{CREDITS_CHANGED, credit_note, credits_on_page, use_redraw_on},
+        credits::{CREDITS_CHANGED, credit_note, credits_on_page},
         events::PageEvent,
+        hooks::use_redraw_on,
         list::each,
         note::note,
         storage::{Area, memory},

@@ -56,7 +56,7 @@ impl PartialEq for QuestionProps {
 }
 
 impl QuestionProps {
-    /// A question that has no place in a row: nothing follows it, and it says nothing about a score.
+    /// The properties of a question without a "Next" button and without a note on its point.
     #[must_use]
     pub fn alone(quiz: Rc<QuizContext>, place: usize, is_current: bool) -> Self {
         Self { quiz, place, is_current, next: None, credit: Credit::Unanswered }

@@ -76,7 +76,7 @@ fencelab_lesson::texts! {
         zh: "第{number}题，共{count}题",
         en: "Question {number} of {count}",
     },
-    /// `question` is such a number.
+    /// Adds "answered" to a label such as "Question 2 of 3".
     pub fn answered(question: &str) = { zh: "{question}，已作答", en: "{question}, answered" },
     pub fn total(right: usize, count: usize) = {
         zh: "总分：{count}题答对{right}题。",

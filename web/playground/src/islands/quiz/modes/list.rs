@@ -6,11 +6,7 @@ use crate::{
         data::QuizProps,
         kinds::{QuestionView, QuizContext, words},
     },
-    ui::{
-        credits::{CREDITS_CHANGED, use_redraw_on},
-        list::each,
-        translatable::translatable,
-    },
+    ui::{credits::CREDITS_CHANGED, hooks::use_redraw_on, list::each, translatable::translatable},
 };
 use fencelab_lesson::question::Credit;
 use std::rc::Rc;

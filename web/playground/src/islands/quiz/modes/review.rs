@@ -12,7 +12,7 @@ use crate::{
         kinds::{self, QuestionProps, QuizContext, card, feedback},
     },
     ui::{
-        credits::use_redraw_on,
+        hooks::use_redraw_on,
         spans::with_code,
         storage::{Area, memory},
         translatable::translatable,

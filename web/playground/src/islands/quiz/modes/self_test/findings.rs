@@ -135,14 +135,14 @@ pub fn view(
     }
 }
 
-/// Says what a host has been told, if that isn't this result: only first answers score there.
+/// After a retake, the host's score still comes from the first answers. Names that score if it differs from the result.
 fn score_that_counts(data: &QuizData, right: usize, count: usize) -> Html {
     let credits = credits_on_page().unwrap_or_default();
     let earned = credits.values().filter(|credit| **credit == Credit::Earned).count();
-    let is_shown = credits.is_empty() || (earned == right && credits.len() == count);
+    let agrees = credits.is_empty() || (earned == right && credits.len() == count);
     html! {
-        <p class="fl-credit" hidden={is_shown}>
-            if !is_shown { { words::score_stays(earned, credits.len(), data.lang) } }
+        <p class="fl-credit" hidden={agrees}>
+            if !agrees { { words::score_stays(earned, credits.len(), data.lang) } }
         </p>
     }
 }

@@ -14,8 +14,8 @@ use crate::{
         kinds::{QuestionProps, QuizContext, form, options, single_click},
     },
     ui::{
-        credits::{CREDITS_CHANGED, use_redraw_on},
-        hooks::use_window_event,
+        credits::CREDITS_CHANGED,
+        hooks::{use_redraw_on, use_window_event},
         list::each,
         note::note,
         translatable::translatable,
