@@ -13,7 +13,7 @@ const LEASE: Duration = Duration::from_millis(10);
 
 /// Two clients take turns. Each gets the lock after the other's lease has expired, and writes once.
 fn grants_and_writes() -> Result<Duration, Box<dyn Error>> {
-    let mut locks = LockService::new(LEASE)?.tokens_from(41);
+    let locks = LockService::new(LEASE)?.tokens_from(41);
     let mut prices = Store::new(Policy::Greater);
 
     let start = Instant::now();

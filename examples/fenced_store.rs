@@ -13,7 +13,7 @@ enum Status {
 
 /// A is paused for longer than its lease lasts, and writes after B.
 pub fn main() -> Result<(), Box<dyn Error>> {
-    let mut locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
+    let locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
     // `Policy::Greater` would reject B's second write, and `Policy::GreaterOrEqual` would accept the repeat.
     let mut orders = Store::new(Policy::Operation);
 

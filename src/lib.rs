@@ -4,7 +4,7 @@
 //! use fencelab::{LockService, Policy, Store};
 //! use core::time::Duration;
 //!
-//! let mut locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
+//! let locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
 //! let mut prices = Store::new(Policy::Greater);
 //!
 //! let a = locks.acquire("product 7", "A")?;
@@ -27,8 +27,9 @@
 //! # Start with a lock and a store
 //!
 //! [`LockService`] and [`Store`] take names and your own type of value. They cover renewals, sources of
-//! tokens, retries, and backups, and `{:?}` prints their state. In the repository, `docs/library.md` walks through them, and then uses
-//! them in a unit test of a worker.
+//! tokens, retries, and backups, and `{:?}` prints their state. A `LockService` can [follow your test's
+//! clock](LockService::with_clock), such as tokio's paused time. In the repository, `docs/library.md` walks through both types, and then
+//! uses them in a unit test of a worker.
 //!
 //! The only guarantee is that a row gets no write after one with a higher token. The highest token that a row has
 //! seen is its *watermark*, and until that is 42, the store accepts 41. So a holder *raises* the watermark before it
@@ -118,8 +119,6 @@ mod facade;
 mod lang;
 mod machine;
 #[doc(hidden)]
-pub mod named;
-#[doc(hidden)]
 pub mod printable;
 #[doc(hidden)]
 pub mod program;
@@ -135,7 +134,8 @@ pub mod wording;
 
 pub use check::{Check, Unreadable, check};
 pub use facade::{
-    Lease, LockBackup, LockError, LockService, Store, StoreBackup, Versioned, Written,
+    Lease, LockBackup, LockError, LockOptions, LockRequest, LockService, LockState, RecordedWrite,
+    Store, StoreBackup, StoreRequest, StoredRow, Versioned, Written,
 };
 pub(crate) use machine::rows;
 #[doc(hidden)]
@@ -145,7 +145,7 @@ pub use machine::{ids, lease, store, time, token};
 pub use machine::{
     lease::LeaseManager,
     store::{FencedStore, Policy, Reason},
-    token::{AtEnd, Token, TokenGenerator, TokenSource},
+    token::{AtEnd, Token, TokenGenerator, TokenSource, Width},
 };
 #[doc(inline)]
 pub use run::{Run, run};

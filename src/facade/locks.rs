@@ -1,133 +1,73 @@
-//! `LockService`: a lease manager with names and a virtual clock.
+//! `LockService`: a handle to a table of locks and its clock.
 
-use super::error::LockError;
-use crate::{
-    ids::{ClientId, LockId},
-    lease::{AcquireRequest, Denied, Grant, LockSettings},
-    named::{GrantIdentity, NamedLeases},
-    time::Ms,
-    token::{AtEnd, Token, TokenSource, Width},
+use super::{
+    clock::{ServiceClock, TIME_MAX},
+    error::LockError,
+    lease::{Lease, LockOptions, LockRequest, LockState, lease_length},
+    lock_table::{LockBackup, LockTable},
 };
+use crate::token::{AtEnd, Token, TokenSource, Width};
 use core::time::Duration;
-use std::{collections::BTreeMap, fmt};
+use std::{
+    fmt,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
 
 /// A lock service for teaching and for tests. Each lease comes with a fencing token.
 ///
-/// The service lives in memory, and its time passes only when you call [`advance`](Self::advance),
-/// so it can't coordinate real processes. A [`LeaseManager`](crate::LeaseManager) makes every decision.
+/// The service lives in memory, so it can't coordinate real processes. Its time passes when you call
+/// [`advance`](Self::advance), or [with your test's clock](Self::with_clock). Any name is a lock.
 ///
-/// Any name is a lock. Choose the settings first: a lock keeps those that the service had when the
-/// lock was first used in `acquire`, `restore` or `skip_tokens`.
+/// A `LockService` is a handle: its clones are the same service, so give one to each task or thread. Two
+/// services are equal if their [time](Self::now) and their [state](Self::state) are.
 ///
 /// ```
 /// use fencelab::{LockService, Token};
 /// use core::time::Duration;
 ///
-/// let mut locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
+/// let locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
 /// assert_eq!(locks.acquire("product 7", "A")?.token, Token(41));
-/// assert!(locks.acquire("product 7", "B").is_err());
+/// assert!(locks.clone().acquire("product 7", "B").is_err());
 ///
 /// locks.advance(Duration::from_secs(10))?; // A's lease expires
 /// assert_eq!(locks.acquire("product 7", "B")?.token, Token(42));
 /// # Ok::<(), fencelab::LockError>(())
 /// ```
-#[derive(Clone)]
+///
+/// `LockService::default()` has no lease of its own, for code whose requests [name theirs](Self::acquire_for).
+#[derive(Clone, Default)]
 pub struct LockService {
-    leases: NamedLeases,
-    settings: LockSettings,
-    /// Kept exact, so that steps of less than a millisecond add up.
-    now: Duration,
+    shared: Arc<Mutex<Shared>>,
+    /// This handle makes its calls no earlier than this.
+    earliest: Duration,
 }
 
-impl fmt::Debug for LockService {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let leases: Vec<Lease> = self.locks().filter_map(|lock| self.holder(lock)).collect();
-        let next_tokens: BTreeMap<&str, Option<Token>> =
-            self.locks().map(|lock| (lock, self.next_token(lock))).collect();
-        f.debug_struct("LockService")
-            .field("now", &self.now)
-            .field("token_source", &self.settings.tokens)
-            .field("leases", &leases)
-            .field("next_tokens", &next_tokens)
-            .finish_non_exhaustive()
-    }
-}
-
-/// What a client was told when it got a lock. Dropping a lease doesn't release the lock.
-///
-/// ```
-/// use fencelab::{LockError, LockService};
-/// use core::time::Duration;
-///
-/// let mut locks = LockService::new(Duration::from_secs(10))?;
-/// let lease = locks.acquire("report", "A")?;
-/// assert_eq!(lease.expires_at, Duration::from_secs(10));
-///
-/// locks.advance(Duration::from_secs(30))?;
-/// assert_eq!(locks.renew(&lease), Err(LockError::NotHolder));
-/// # Ok::<(), LockError>(())
-/// ```
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Lease {
-    /// The name of the lock.
-    pub lock: String,
-    /// The client that got the lock.
-    pub holder: String,
-    /// The fencing token, which the client sends with every write.
-    pub token: Token,
-    /// The first moment at which the lease is no longer valid, counted like [`LockService::now`].
-    pub expires_at: Duration,
-    /// Tells two grants to one client apart, even if their tokens are equal.
-    grant: u32,
-}
-
-/// The leases and counters of a [`LockService`] at one moment.
-///
-/// ```
-/// use fencelab::{LockService, Token};
-/// use core::time::Duration;
-///
-/// let mut locks = LockService::new(Duration::from_secs(10))?.tokens_from(41);
-/// let backup = locks.backup();
-/// let a = locks.acquire("report", "A")?;
-///
-/// locks.restore(&backup);
-/// assert_eq!(locks.acquire("report", "B")?.token, a.token); // no store can tell A from B
-///
-/// locks.restore(&backup);
-/// locks.skip_tokens("report", 1_000);
-/// assert_eq!(locks.acquire("report", "B")?.token, Token(1_041));
-/// # Ok::<(), fencelab::LockError>(())
-/// ```
-#[derive(Clone)]
-pub struct LockBackup {
-    leases: NamedLeases,
-    taken_at: Duration,
-}
-
-impl fmt::Debug for LockBackup {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let locks: Vec<&str> = self.leases.locks().map(|(lock, ..)| lock).collect();
-        f.debug_struct("LockBackup")
-            .field("taken_at", &self.taken_at)
-            .field("locks", &locks)
-            .finish_non_exhaustive()
-    }
+#[derive(Default)]
+struct Shared {
+    clock: ServiceClock,
+    table: LockTable,
 }
 
 impl LockService {
+    /// The latest time of a service: 100 million days, where JavaScript's dates end.
+    pub const TIME_MAX: Duration = TIME_MAX;
+
     /// Creates a service whose leases last this long. Each lock counts its tokens from 1.
     ///
     /// # Errors
-    /// [`LockError::InvalidLease`] unless `lease` is whole milliseconds from 1 ms to 24 hours.
+    /// [`LockError::InvalidLease`] unless `lease` is whole milliseconds from 1 ms to 45 days, or [`Lease::FOREVER`].
     pub fn new(lease: Duration) -> Result<Self, LockError> {
-        let length = Ms::try_from(lease).map_err(|_| LockError::InvalidLease(lease))?;
-        if length == Ms::ZERO || Duration::from(length) != lease {
-            return Err(LockError::InvalidLease(lease));
-        }
+        Self::default().with_options(LockOptions { lease: Some(lease), ..LockOptions::default() })
+    }
 
-        let settings = LockSettings::new(length, TokenSource::default());
-        Ok(Self { leases: NamedLeases::default(), settings, now: Duration::ZERO })
+    /// Sets options for all locks. Do this first, because a lock takes them when it's first used.
+    ///
+    /// # Errors
+    /// Those of [`LockOptions::check`].
+    pub fn with_options(self, options: LockOptions) -> Result<Self, LockError> {
+        options.check()?;
+        self.set_defaults(options);
+        Ok(self)
     }
 
     /// Gives each new lock its own counter, which starts at `first`. This is short for
@@ -140,8 +80,8 @@ impl LockService {
     /// Sets where new locks get their tokens. UUIDs and clients' clocks are there to show why they fail.
     /// The UUIDs aren't random: every service draws the same ones.
     #[must_use]
-    pub fn token_source(mut self, source: TokenSource) -> Self {
-        self.settings.tokens = source;
+    pub fn token_source(self, source: TokenSource) -> Self {
+        self.set_defaults(LockOptions { tokens: Some(source), ..LockOptions::default() });
         self
     }
 
@@ -150,80 +90,125 @@ impl LockService {
     ///
     /// # Errors
     /// [`LockError::InvalidBits`] unless `bits` is from 1 to 63.
-    pub fn token_bits(mut self, bits: u32, at_end: AtEnd) -> Result<Self, LockError> {
-        if !Width::BITS.contains(&bits) {
-            return Err(LockError::InvalidBits(bits));
-        }
-
-        self.settings.width = Some(Width { bits, at_end });
-        Ok(self)
+    pub fn token_bits(self, bits: u32, at_end: AtEnd) -> Result<Self, LockError> {
+        let width = Some(Width { bits, at_end });
+        self.with_options(LockOptions { width, ..LockOptions::default() })
     }
 
-    /// The virtual time, which starts at zero. Leases are timed by its whole milliseconds.
+    /// Makes the service follow a clock, which may start anywhere. With tokio's paused time, pass
+    /// `move || start.elapsed()`, where `start` is a `tokio::time::Instant`.
+    ///
+    /// The clock mustn't call this service. If it goes back, requests get [`LockError::TimeWentBack`].
     #[must_use]
-    pub fn now(&self) -> Duration {
-        self.now
+    pub fn with_clock(self, clock: impl Fn() -> Duration + Send + 'static) -> Self {
+        self.shared().clock.source = Some(Box::new(clock));
+        self
     }
 
-    /// Lets virtual time pass. Leases expire, and nobody tells their holders.
+    /// Adds a lock with options of its own, or changes those that you name. Its lease and its counter go on.
     ///
     /// # Errors
-    /// [`LockError::TimeLimit`] beyond 24 hours in all. No time passes then.
-    pub fn advance(&mut self, time: Duration) -> Result<(), LockError> {
-        let later = self.now.saturating_add(time);
-        virtual_time(later)?;
-        self.now = later;
+    /// Those of [`LockOptions::check`].
+    pub fn define(&self, lock: &str, options: LockOptions) -> Result<(), LockError> {
+        options.check()?;
+
+        let Shared { clock, table } = &mut *self.shared();
+        // A new lock needs no time, so a test can define it before it sets its clock.
+        let now = if table.has(lock) { clock.catch_up(self.earliest) } else { Duration::ZERO };
+        table.define(now, lock, options);
         Ok(())
+    }
+
+    /// The service's time: what its clock shows, plus all that it has been advanced by. Without a
+    /// clock, it starts at zero. Leases are timed by its whole milliseconds.
+    #[must_use]
+    pub fn now(&self) -> Duration {
+        self.ask(|_, now| now)
+    }
+
+    /// Lets time pass. Leases expire, and nobody tells their holders. A service that follows a clock
+    /// stays that far ahead of it, so this expires a lease without firing a timer, as a pause does.
+    ///
+    /// # Errors
+    /// [`LockError::TimeLimit`] or [`LockError::TimeWentBack`], like every request. No time passes then.
+    pub fn advance(&self, time: Duration) -> Result<(), LockError> {
+        self.shared().clock.step(self.earliest, time)?;
+        Ok(())
+    }
+
+    /// A handle whose calls are made at this later time. A request moves the service's time there,
+    /// while a question, such as [`holder`](Self::holder), changes nothing.
+    ///
+    /// # Errors
+    /// [`LockError::TimeWentBack`] if that time has passed, and [`LockError::TimeLimit`].
+    pub fn at(&self, time: Duration) -> Result<Self, LockError> {
+        self.shared().clock.check(time)?;
+        Ok(Self { shared: Arc::clone(&self.shared), earliest: time })
     }
 
     /// Grants `lock` to `client` and mints the token, in one step. The call never waits.
     ///
     /// # Errors
-    /// [`LockError::Held`] while a lease is valid, even the client's own.
-    /// [`LockError::NoTokenLeft`] if the counter has run out.
-    /// [`LockError::TimeLimit`] if the lease would end after 24 hours of virtual time.
-    pub fn acquire(&mut self, lock: &str, client: &str) -> Result<Lease, LockError> {
-        self.acquire_with_clock(lock, client, self.now)
+    /// [`LockError::Held`] while a lease is valid, even the client's own. [`LockError::LockDelay`] for a while after
+    /// one has expired, if the lock has a delay. [`LockError::NoTokenLeft`] if the counter has run out.
+    pub fn acquire(&self, lock: &str, client: &str) -> Result<Lease, LockError> {
+        self.request(LockRequest { lock, client, ..LockRequest::default() })
+    }
+
+    /// Acquires a lock with a lease of the request's own length, as with Redis and etcd.
+    ///
+    /// # Errors
+    /// Those of [`acquire`](Self::acquire), and [`LockError::InvalidLease`].
+    pub fn acquire_for(
+        &self,
+        lock: &str,
+        client: &str,
+        lease: Duration,
+    ) -> Result<Lease, LockError> {
+        self.request(LockRequest { lock, client, lease: Some(lease), client_clock: None })
     }
 
     /// Acquires a lock for a client whose own clock shows `client_clock`. That makes a difference
     /// only with [`TokenSource::ClientTime`].
     ///
     /// # Errors
-    /// Those of [`acquire`](Self::acquire), and [`LockError::TimeLimit`] for a clock beyond 24 hours.
+    /// Those of [`acquire`](Self::acquire).
     pub fn acquire_with_clock(
-        &mut self,
+        &self,
         lock: &str,
         client: &str,
         client_clock: Duration,
     ) -> Result<Lease, LockError> {
-        if self.holder(lock).is_none() {
-            self.check_lease_fits()?;
-        }
-
-        let request = AcquireRequest {
-            now: self.now_ms(),
-            client_clock: virtual_time(client_clock)?,
-            client: self.leases.client(client),
-            lock: self.leases.define_if_new(lock, self.settings),
-        };
-        let grant = self.leases.machine.acquire(request).map_err(|denied| self.error(denied))?;
-        Ok(self.lease(lock, grant))
+        self.request(LockRequest { lock, client, lease: None, client_clock: Some(client_clock) })
     }
 
-    /// Extends a lease to its full length from now, and returns it with its new end. The token stays
-    /// the same, and you can go on using either `Lease`.
+    /// Acquires a lock, with all that a request can name.
+    ///
+    /// # Errors
+    /// Those of [`acquire_for`](Self::acquire_for), and [`LockError::NoLease`].
+    pub fn request(&self, request: LockRequest<'_>) -> Result<Lease, LockError> {
+        let Shared { clock, table } = &mut *self.shared();
+        let length = table.length(request.lock, request.lease)?;
+        let now = clock.step(self.earliest, Duration::ZERO)?;
+        table.acquire(now, request, length)
+    }
+
+    /// Extends a lease to its full length from now, and returns it with its new end. That's the length
+    /// that the lease named last, or else the lock's. The token stays the same, and you can go on using either `Lease`.
     ///
     /// # Errors
     /// [`LockError::NotHolder`] once the lease has ended, even if nobody has taken the lock since.
-    /// [`LockError::TimeLimit`] if the lease would end after 24 hours of virtual time.
-    pub fn renew(&mut self, lease: &Lease) -> Result<Lease, LockError> {
-        let (client, lock) = self.check(lease)?;
-        self.check_lease_fits()?;
+    pub fn renew(&self, lease: &Lease) -> Result<Lease, LockError> {
+        self.act(|table, now| table.renew(now, lease, None))
+    }
 
-        let answer = self.leases.machine.renew(self.now_ms(), client, lock);
-        let grant = answer.map_err(|denied| self.error(denied))?;
-        Ok(self.lease(&lease.lock, grant))
+    /// Renews a lease so that it ends this long from now.
+    ///
+    /// # Errors
+    /// Those of [`renew`](Self::renew), and [`LockError::InvalidLease`].
+    pub fn renew_for(&self, lease: &Lease, length: Duration) -> Result<Lease, LockError> {
+        lease_length(length)?;
+        self.act(|table, now| table.renew(now, lease, Some(length)))
     }
 
     /// Ends a lease early, so that the next client can have the lock.
@@ -231,62 +216,71 @@ impl LockService {
     /// # Errors
     /// [`LockError::NotHolder`] if the lease has already ended. A later lease stays valid, even one
     /// of the same client.
-    pub fn release(&mut self, lease: &Lease) -> Result<(), LockError> {
-        let (client, lock) = self.check(lease)?;
-        let answer = self.leases.machine.release(self.now_ms(), client, lock);
-        answer.map_err(|denied| self.error(denied))?;
-        Ok(())
+    pub fn release(&self, lease: &Lease) -> Result<(), LockError> {
+        self.act(|table, now| table.release(now, lease))
+    }
+
+    /// Checks whether a lease is still valid, and returns it with its current end.
+    ///
+    /// # Errors
+    /// [`LockError::NotHolder`] if it isn't.
+    pub fn check(&self, lease: &Lease) -> Result<Lease, LockError> {
+        self.ask(|table, now| table.check(now, lease).cloned())
     }
 
     /// The lease that is valid now, if there is one. A client that asks this before it writes can
     /// still be paused in between.
     #[must_use]
     pub fn holder(&self, lock: &str) -> Option<Lease> {
-        let grant = self.leases.machine.holder(self.now_ms(), self.leases.lock(lock)?)?;
-        Some(self.lease(lock, grant))
+        self.ask(|table, now| table.holder(now, lock).cloned())
+    }
+
+    /// The latest lease that a client hasn't released, valid or not, for code that renews and releases by name.
+    ///
+    /// # Errors
+    /// [`LockError::NotHolder`] if it has none. [`LockError::Ambiguous`] if the client holds the lock, but may mean an
+    /// earlier lease. The service remembers the last 1,000 leases that ended without a release.
+    pub fn lease_of(&self, lock: &str, client: &str) -> Result<Lease, LockError> {
+        self.ask(|table, now| table.lease_of(now, lock, client).cloned())
     }
 
     /// The names of the locks that have been used, in order.
-    pub fn locks(&self) -> impl Iterator<Item = &str> {
-        self.leases.locks().map(|(lock, ..)| lock)
+    pub fn locks(&self) -> impl Iterator<Item = String> + use<> {
+        let names: Vec<String> = self.shared().table.names().cloned().collect();
+        names.into_iter()
+    }
+
+    /// Each lock that has been used, with its holder and its next token.
+    #[must_use]
+    pub fn state(&self) -> Vec<LockState> {
+        self.ask(LockTable::state)
     }
 
     /// The token that the lock's next grant gets. `None` if the counter has run out, and for UUIDs and
     /// clients' clocks, which have no counter.
     #[must_use]
     pub fn next_token(&self, lock: &str) -> Option<Token> {
-        if let Some(lock) = self.leases.lock(lock) {
-            return self.leases.machine.next_token(lock);
-        }
-
-        // Asking doesn't count as using a lock, so a copy defines it.
-        let mut leases = self.leases.clone();
-        let lock = leases.define(lock, self.settings);
-        leases.machine.next_token(lock)
+        self.shared().table.next_token(lock)
     }
 
     /// Copies the leases and counters of all locks.
     #[must_use]
     pub fn backup(&self) -> LockBackup {
-        LockBackup { leases: self.leases.clone(), taken_at: self.now }
+        let Shared { clock, table } = &mut *self.shared();
+        table.backup(clock.catch_up(Duration::ZERO))
     }
 
     /// Goes back to a backup's leases and counters. Later leases are forgotten, and their tokens are
     /// handed out again unless you [skip them](Self::skip_tokens). A lease that was released after
     /// the backup is valid again until it expires.
     ///
-    /// The settings stay, and time never goes back. The backup may come from another service: if
-    /// that one's clock was ahead, this one's catches up. Give both the same source of tokens,
+    /// A lock keeps its options, and time never goes back. The backup may come from another service: if
+    /// that one's time was ahead, this one's catches up. Give both the same source of tokens,
     /// because a lock that the backup doesn't have starts at this service's first token.
-    ///
-    /// If you don't skip tokens, both services may grant the same token to the same client. A `Lease`
-    /// from the other service can then renew or release this one's lock.
-    pub fn restore(&mut self, backup: &LockBackup) {
-        for (lock, ..) in backup.leases.locks() {
-            self.leases.define_if_new(lock, self.settings);
-        }
-        self.leases.restore(&backup.leases);
-        self.now = self.now.max(backup.taken_at);
+    pub fn restore(&self, backup: &LockBackup) {
+        let Shared { clock, table } = &mut *self.shared();
+        clock.catch_up(self.earliest.max(backup.taken_at));
+        table.restore(backup);
     }
 
     /// Moves a lock's counter forward by `count`. After a restore, do this for every lock before it's
@@ -296,59 +290,52 @@ impl LockService {
     ///
     /// A counter that is moved beyond its [bits](Self::token_bits) overflows, and beyond 64 bits it
     /// has [no token left](LockError::NoTokenLeft). UUIDs and clients' clocks have no counter to move.
-    pub fn skip_tokens(&mut self, lock: &str, count: u64) {
-        let lock = self.leases.define_if_new(lock, self.settings);
-        self.leases.machine.skip_tokens(lock, count);
+    ///
+    /// # Errors
+    /// [`LockError::UnknownLock`] for a new name, unless the service has a lease for all locks.
+    pub fn skip_tokens(&self, lock: &str, count: u64) -> Result<(), LockError> {
+        self.shared().table.skip_tokens(lock, count)
     }
 
-    fn now_ms(&self) -> Ms {
-        virtual_time(self.now).expect("`advance` has checked the limit")
+    fn shared(&self) -> MutexGuard<'_, Shared> {
+        // The caller's clock may panic, but it's read before anything changes.
+        self.shared.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The machine would cut a lease short at its time limit, and then grant the lock to everybody.
-    fn check_lease_fits(&self) -> Result<(), LockError> {
-        virtual_time(self.now + Duration::from(self.settings.lease))?;
-        Ok(())
+    fn set_defaults(&self, options: LockOptions) {
+        let table = &mut self.shared().table;
+        table.defaults = options.or(table.defaults);
     }
 
-    /// Checks that this very grant is still valid, and returns the ids of its holder and its lock.
-    fn check(&self, lease: &Lease) -> Result<(ClientId, LockId), LockError> {
-        let lock = self.leases.lock(&lease.lock).ok_or(LockError::NotHolder)?;
-        let identity =
-            GrantIdentity { holder: &lease.holder, token: lease.token, number: lease.grant };
-        let grant = self.leases.valid_grant(self.now_ms(), lock, identity);
-        Ok((grant.ok_or(LockError::NotHolder)?.holder, lock))
+    /// Answers a question, which changes nothing.
+    fn ask<T>(&self, question: impl FnOnce(&LockTable, Duration) -> T) -> T {
+        let shared = self.shared();
+        question(&shared.table, shared.clock.now().max(self.earliest))
     }
 
-    fn lease(&self, lock: &str, grant: Grant) -> Lease {
-        Lease {
-            lock: lock.to_owned(),
-            holder: self.leases.client_name(grant.holder).to_owned(),
-            token: grant.token.expect("this service mints each token with its grant"),
-            expires_at: grant.expires_at.into(),
-            grant: grant.number,
-        }
+    /// Moves to the time of a request, and carries it out.
+    fn act<T>(
+        &self,
+        request: impl FnOnce(&mut LockTable, Duration) -> Result<T, LockError>,
+    ) -> Result<T, LockError> {
+        let Shared { clock, table } = &mut *self.shared();
+        request(table, clock.step(self.earliest, Duration::ZERO)?)
     }
 
-    fn error(&self, denied: Denied) -> LockError {
-        match denied {
-            Denied::Held { by } => LockError::Held { by: self.leases.client_name(by).to_owned() },
-            Denied::NotHolder => LockError::NotHolder,
-            Denied::NoTokenLeft => LockError::NoTokenLeft,
-            Denied::LockDelay { .. }
-            | Denied::Queued { .. }
-            | Denied::NoMajority
-            | Denied::Unreachable => {
-                unreachable!("this service has no lock delay, queue, nodes or network")
-            }
-        }
+    fn snapshot(&self) -> (Duration, Vec<LockState>) {
+        self.ask(|table, now| (now, table.state(now)))
     }
 }
 
-fn virtual_time(time: Duration) -> Result<Ms, LockError> {
-    // The conversion rounds down, so it would let a fraction of a millisecond pass the limit.
-    if time > Duration::from(Ms::MAX) {
-        return Err(LockError::TimeLimit);
+impl PartialEq for LockService {
+    fn eq(&self, other: &Self) -> bool {
+        self.snapshot() == other.snapshot()
     }
-    Ms::try_from(time).map_err(|_| LockError::TimeLimit)
+}
+
+impl fmt::Debug for LockService {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (now, locks) = self.snapshot();
+        f.debug_struct("LockService").field("now", &now).field("locks", &locks).finish()
+    }
 }

@@ -1,11 +1,18 @@
 //! `Store`: a fenced store with named rows and the caller's own values.
 
+use super::store_data::{
+    RecordedWrite, StoreBackup, StoreRequest, StoredRow, Versioned, Written,
+};
 use crate::{
-    named::{NamedAccepted, NamedRequest, NamedStore},
-    store::{Policy, Reason},
+    ids::{KeyId, LockId, RowId, Value},
+    store::{FencedStore, Policy, Read, Reason, Row, StoreImage, StoreSettings, WriteRequest},
     token::Token,
 };
-use std::fmt;
+use std::{collections::BTreeMap, fmt};
+
+/// The machine only asks whether a value equals a row's, so these two stand for all values.
+const STORED_VALUE: Value = Value::Number(0);
+const OTHER_VALUE: Value = Value::Number(1);
 
 /// A store for teaching and for tests, which checks a token and writes in one atomic step.
 ///
@@ -37,98 +44,70 @@ use std::fmt;
 ///
 /// The policy alone says what is checked: a key or an operation number that it doesn't ask for is
 /// ignored. A rejected call changes nothing.
+///
+/// A store is a collection like `BTreeMap`, so a clone is a copy. To share one between tasks, put it into an
+/// `Arc<Mutex<_>>`. Two stores are equal if their policies and their [backups](Self::backup) are.
 #[derive(Clone)]
 pub struct Store<V> {
-    named: NamedStore<V>,
+    machine: FencedStore,
+    rows: BTreeMap<String, RowEntry<V>>,
+    /// The machine records no values, which keeps the explorer's states small.
+    keys: BTreeMap<String, KeyEntry<V>>,
 }
 
-impl<V: fmt::Debug> fmt::Debug for Store<V> {
+#[derive(Clone)]
+struct RowEntry<V> {
+    id: RowId,
+    value: Option<V>,
+}
+
+#[derive(Clone)]
+struct KeyEntry<V> {
+    id: KeyId,
+    row: String,
+    value: V,
+}
+
+impl<V: Clone + PartialEq> PartialEq for Store<V> {
+    fn eq(&self, other: &Self) -> bool {
+        self.policy() == other.policy() && self.backup() == other.backup()
+    }
+}
+
+impl<V: Clone + fmt::Debug> fmt::Debug for Store<V> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.named.fmt(f)
+        let StoreBackup { rows, recorded } = self.backup();
+        f.debug_struct("Store")
+            .field("policy", &self.policy())
+            .field("rows", &rows)
+            .field("recorded", &recorded)
+            .finish()
     }
-}
-
-/// What an accepted write with an idempotency key did.
-///
-/// ```
-/// use fencelab::{Policy, Store, Token, Written};
-///
-/// let mut store = Store::new(Policy::Keyed);
-/// assert_eq!(store.write_with_key("total", 100, Token(42), "k1")?, Written::Applied(100));
-/// assert_eq!(store.write_with_key("total", 200, Token(43), "k2")?, Written::Applied(200));
-///
-/// assert_eq!(store.write_with_key("total", 100, Token(42), "k1")?, Written::Replayed(100));
-/// assert_eq!(store.get("total"), Some(&200));
-/// # Ok::<(), fencelab::Reason>(())
-/// ```
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Written<V> {
-    /// The store wrote this value.
-    Applied(V),
-    /// The store wrote nothing, because it knows the key. This is the value of the key's first write.
-    Replayed(V),
-}
-
-impl<V> Written<V> {
-    /// The value that the key stands for, whichever try wrote it.
-    pub fn into_inner(self) -> V {
-        match self {
-            Self::Applied(value) | Self::Replayed(value) => value,
-        }
-    }
-}
-
-/// A row as a client has read it, for a [`Store::write_if_unchanged`] to the same row.
-///
-/// ```
-/// use fencelab::{Policy, Reason, Store};
-///
-/// let mut stock = Store::new(Policy::Version).with_row("kettle", 5);
-/// let read = stock.get_versioned("kettle");
-/// assert_eq!(read.value, Some(5));
-///
-/// stock.write_if_unchanged("kettle", 4, &read)?;
-/// assert_eq!(stock.write_if_unchanged("kettle", 4, &read), Err(Reason::Changed { version: 2 }));
-/// # Ok::<(), Reason>(())
-/// ```
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
-pub struct Versioned<V> {
-    /// The value, if the row had one.
-    pub value: Option<V>,
-    /// How often the row had been written.
-    pub version: u32,
-}
-
-/// The values, watermarks and idempotency keys of a [`Store`] at one moment.
-///
-/// ```
-/// use fencelab::{Policy, Store, Token};
-///
-/// let mut prices = Store::new(Policy::Greater);
-/// let backup = prices.backup();
-/// prices.write("product 7", 95, Token(42))?;
-///
-/// prices.restore(&backup);
-/// assert!(prices.write("product 7", 90, Token(41)).is_ok()); // the store has forgotten 42
-/// # Ok::<(), fencelab::Reason>(())
-/// ```
-#[derive(Clone, Debug)]
-pub struct StoreBackup<V> {
-    named: NamedStore<V>,
 }
 
 impl<V: Clone> Store<V> {
     /// Creates an empty store. The first write to a row creates that row.
     #[must_use]
     pub fn new(policy: Policy) -> Self {
-        Self { named: NamedStore::new(policy) }
+        let machine = FencedStore::new(StoreSettings::new(policy));
+        Self { machine, rows: BTreeMap::new(), keys: BTreeMap::new() }
+    }
+
+    /// The policy that writes are checked against.
+    #[must_use]
+    pub fn policy(&self) -> Policy {
+        self.machine.policy()
     }
 
     /// Sets up a row with this value, without a token. A row that has a watermark keeps it.
     #[must_use]
     pub fn with_row(mut self, row: &str, value: V) -> Self {
-        self.named.insert(row, value);
+        let id = self.row_id(row);
+        // In the machine, a write without a token would erase the watermark.
+        if self.machine.row(id).watermark.is_none() {
+            self.machine.apply(&WriteRequest { row: id, ..WriteRequest::default() });
+        }
+        self.set_value(row, value);
         self
     }
 
@@ -136,24 +115,24 @@ impl<V: Clone> Store<V> {
     /// something that depends on this value.
     #[must_use]
     pub fn get(&self, row: &str) -> Option<&V> {
-        self.named.value(row)
+        self.rows.get(row)?.value.as_ref()
     }
 
     /// The highest token that a row has seen, if the policy keeps tokens. With [`Policy::Holder`], it's
     /// the token that was raised last.
     #[must_use]
     pub fn watermark(&self, row: &str) -> Option<Token> {
-        self.named.row(row).watermark
+        self.machine.row(self.row_id(row)).watermark
     }
 
     /// The names of the rows that have a value or a watermark, in order.
     pub fn rows(&self) -> impl Iterator<Item = &str> {
-        self.named.rows()
+        self.used_rows().map(|(name, _)| name.as_str())
     }
 
     /// The idempotency keys that have a [recorded](Self::recorded) value, in order.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
-        self.named.keys()
+        self.keys.keys().map(String::as_str)
     }
 
     /// Checks the token and writes, in one atomic step.
@@ -161,8 +140,9 @@ impl<V: Clone> Store<V> {
     /// # Errors
     /// [`Reason::Stale`] if the row has seen a higher token. With [`Policy::Greater`],
     /// [`Reason::Duplicate`] if it has seen this one. Other policies have their own [`Reason`]s.
+    /// [`Reason::NoRow`] for the empty name, once the store has a row with another.
     pub fn write(&mut self, row: &str, value: V, token: Token) -> Result<(), Reason> {
-        self.named.write(request(row, token), value)?;
+        self.apply(&StoreRequest::new(row, Some(token)), None, value)?;
         Ok(())
     }
 
@@ -179,19 +159,20 @@ impl<V: Clone> Store<V> {
         token: Token,
         operation: u32,
     ) -> Result<(), Reason> {
-        let request = NamedRequest { operation: Some(operation), ..request(row, token) };
-        self.named.write(request, value)?;
+        let operation = Some(operation);
+        self.apply(&StoreRequest { operation, ..StoreRequest::new(row, Some(token)) }, None, value)?;
         Ok(())
     }
 
     /// Writes with an idempotency key, for [`Policy::Keyed`] and [`Policy::KeyOnce`].
     ///
-    /// A key names one write in the whole store. A known key gets its [recorded
-    /// result](Written::Replayed), whatever row, value and token come with it, and changes nothing,
+    /// A key names one write in the whole store. A repeat gets its [recorded
+    /// result](Written::Replayed), whatever value and token come with it, and changes nothing,
     /// not even the watermark. Any other policy ignores the key, and can apply a retry again.
     ///
     /// # Errors
     /// [`Reason::Stale`] if the key is new, and the row has seen a higher token.
+    /// [`Reason::KeyReused`] if the key has been used for another row.
     pub fn write_with_key(
         &mut self,
         row: &str,
@@ -199,18 +180,15 @@ impl<V: Clone> Store<V> {
         token: Token,
         key: &str,
     ) -> Result<Written<V>, Reason> {
-        let request = NamedRequest { key: Some(key), ..request(row, token) };
-        match self.named.write(request, value.clone())? {
-            NamedAccepted::Applied(_) => Ok(Written::Applied(value)),
-            NamedAccepted::Replayed { value, .. } => Ok(Written::Replayed(value)),
-        }
+        let request = StoreRequest { key: Some(key), ..StoreRequest::new(row, Some(token)) };
+        self.apply(&request, None, value)
     }
 
     /// The value that was written with an idempotency key. A retry can look here before it decides
     /// anything, such as that the balance is too low.
     #[must_use]
     pub fn recorded(&self, key: &str) -> Option<&V> {
-        self.named.recorded(key)
+        self.keys.get(key).map(|entry| &entry.value)
     }
 
     /// Raises a row's watermark without writing, so that lower tokens are rejected from now on.
@@ -223,13 +201,17 @@ impl<V: Clone> Store<V> {
     /// doesn't notice a lock service that repeats its tokens. [`Policy::Holder`] doesn't order
     /// tokens, and accepts a lower one, too.
     pub fn raise(&mut self, row: &str, token: Token) -> Result<(), Reason> {
-        self.named.raise(row, token)
+        self.check_name(row)?;
+        self.machine.raise(LockId::default(), self.row_id(row), token)?;
+        self.add_row(row);
+        Ok(())
     }
 
     /// The value of a row with its version, for [`write_if_unchanged`](Self::write_if_unchanged).
     #[must_use]
     pub fn get_versioned(&self, row: &str) -> Versioned<V> {
-        Versioned { value: self.get(row).cloned(), version: self.named.row(row).version }
+        let version = self.machine.row(self.row_id(row)).version;
+        Versioned { value: self.get(row).cloned(), version }
     }
 
     /// Writes with a precondition in place of a token, for [`Policy::Version`] and
@@ -247,16 +229,52 @@ impl<V: Clone> Store<V> {
     where
         V: PartialEq,
     {
-        let read = self.named.precondition(row, read.version, read.value.as_ref());
-        self.named
-            .write(NamedRequest { row, read: Some(read), ..NamedRequest::default() }, value)?;
+        self.submit(&StoreRequest { read: Some(read), ..StoreRequest::new(row, None) }, value)?;
         Ok(())
+    }
+
+    /// Checks and writes, with all that a request can name.
+    ///
+    /// # Errors
+    /// The [`Reason`] for the rejection.
+    pub fn submit(&mut self, request: &StoreRequest<'_, V>, value: V) -> Result<Written<V>, Reason>
+    where
+        V: PartialEq,
+    {
+        self.apply(request, self.precondition(request), value)
+    }
+
+    /// Checks whether a write would be accepted now. Nothing changes.
+    ///
+    /// # Errors
+    /// The [`Reason`] for which it would be rejected.
+    pub fn check(&self, request: &StoreRequest<'_, V>) -> Result<(), Reason>
+    where
+        V: PartialEq,
+    {
+        self.machine.check(&self.for_machine(request, self.precondition(request))?)
     }
 
     /// Copies all values, watermarks and idempotency keys.
     #[must_use]
     pub fn backup(&self) -> StoreBackup<V> {
-        StoreBackup { named: self.named.clone() }
+        let mut backup = StoreBackup { rows: Vec::new(), recorded: Vec::new() };
+        let counts_operations = self.policy() == Policy::Operation;
+        for (name, entry) in self.used_rows() {
+            let Row { watermark, version, .. } = self.machine.row(entry.id);
+            backup.rows.push(StoredRow {
+                name: name.clone(),
+                value: entry.value.clone(),
+                watermark,
+                version,
+                operation: counts_operations.then(|| self.machine.last_operation(entry.id)),
+            });
+        }
+        for (key, entry) in &self.keys {
+            let KeyEntry { row, value, .. } = entry.clone();
+            backup.recorded.push(RecordedWrite { key: key.clone(), row, value });
+        }
+        backup
     }
 
     /// Goes back to a backup's values, watermarks and keys. The policy stays, and the backup may come
@@ -264,16 +282,128 @@ impl<V: Clone> Store<V> {
     ///
     /// Stale tokens are accepted again, until you [`raise`](Self::raise) each row with a new token.
     pub fn restore(&mut self, backup: &StoreBackup<V>) {
-        self.named.restore(&backup.named, false);
+        self.load(backup, false);
     }
 
     /// Goes back to a backup's values and keys, but lowers no watermark. Stale tokens stay out, though
     /// the writes since the backup are still lost.
     pub fn restore_keeping_watermarks(&mut self, backup: &StoreBackup<V>) {
-        self.named.restore(&backup.named, true);
+        self.load(backup, true);
+    }
+
+    fn load(&mut self, backup: &StoreBackup<V>, keeps_watermarks: bool) {
+        for entry in self.rows.values_mut() {
+            entry.value = None;
+        }
+        // The machine's maps are sorted vectors, so filling them in the order of the ids takes linear time.
+        let mut by_id = vec![None; self.rows.len() + backup.rows.len()];
+        for row in &backup.rows {
+            let entry = self.add_row(&row.name);
+            entry.value.clone_from(&row.value);
+            by_id[entry.id.index()] = Some((entry.id, row));
+        }
+
+        let mut image = StoreImage::default();
+        for (id, row) in by_id.into_iter().flatten() {
+            let StoredRow { watermark, version, operation, .. } = *row;
+            let value = row.value.as_ref().map(|_| STORED_VALUE);
+            // Under the other policies, a write counts as operation 1.
+            let operation = operation.unwrap_or(1);
+            image.add_row(id, Row { value, watermark, version, ..Row::default() }, operation);
+        }
+
+        self.keys.clear();
+        for RecordedWrite { key, row, value } in &backup.recorded {
+            let id = self.key_id(key);
+            image.add_key(id, self.add_row(row).id);
+            self.keys.insert(key.clone(), KeyEntry { id, row: row.clone(), value: value.clone() });
+        }
+        self.machine.restore(image, keeps_watermarks);
+    }
+
+    /// Lets the machine decide, and keeps the value if it has applied the write.
+    fn apply(
+        &mut self,
+        request: &StoreRequest<'_, V>,
+        read: Option<Read>,
+        value: V,
+    ) -> Result<Written<V>, Reason> {
+        let offer = self.for_machine(request, read)?;
+        let accepted = self.machine.write(&offer)?;
+
+        if let (Some(key), Some(id)) = (request.key, offer.key) {
+            if accepted.replayed {
+                return Ok(Written::Replayed(self.keys[key].value.clone()));
+            }
+            if self.machine.has_recorded(&offer) {
+                let entry = KeyEntry { id, row: request.row.to_owned(), value: value.clone() };
+                self.keys.insert(key.to_owned(), entry);
+            }
+        }
+        self.set_value(request.row, value.clone());
+        Ok(Written::Applied(value))
+    }
+
+    fn for_machine(
+        &self,
+        request: &StoreRequest<'_, V>,
+        read: Option<Read>,
+    ) -> Result<WriteRequest, Reason> {
+        self.check_name(request.row)?;
+        Ok(WriteRequest {
+            row: self.row_id(request.row),
+            value: STORED_VALUE,
+            token: request.token,
+            operation: request.operation,
+            key: request.key.map(|key| self.key_id(key)),
+            read,
+            ..WriteRequest::default()
+        })
+    }
+
+    fn precondition(&self, request: &StoreRequest<'_, V>) -> Option<Read>
+    where
+        V: PartialEq,
+    {
+        let Versioned { value, version } = request.read?;
+        let is_current = value.as_ref() == self.get(request.row);
+        let stand_in = if is_current { STORED_VALUE } else { OTHER_VALUE };
+        Some(Read { version: *version, value: value.as_ref().map(|_| stand_in) })
+    }
+
+    /// Among named rows, a request without a name is a slip, and no row's watermark would stop it.
+    fn check_name(&self, row: &str) -> Result<(), Reason> {
+        if row.is_empty() && self.rows.keys().any(|name| !name.is_empty()) {
+            return Err(Reason::NoRow);
+        }
+        Ok(())
+    }
+
+    fn used_rows(&self) -> impl Iterator<Item = (&String, &RowEntry<V>)> {
+        self.rows.iter().filter(|(_, entry)| {
+            entry.value.is_some() || self.machine.row(entry.id).watermark.is_some()
+        })
+    }
+
+    /// A new name has the next id, but keeps it only once a request is accepted. So rejections take no memory.
+    fn row_id(&self, row: &str) -> RowId {
+        self.rows.get(row).map_or_else(|| RowId(next_id(self.rows.len())), |entry| entry.id)
+    }
+
+    fn key_id(&self, key: &str) -> KeyId {
+        self.keys.get(key).map_or_else(|| KeyId(next_id(self.keys.len())), |entry| entry.id)
+    }
+
+    fn add_row(&mut self, row: &str) -> &mut RowEntry<V> {
+        let id = RowId(next_id(self.rows.len()));
+        self.rows.entry(row.to_owned()).or_insert(RowEntry { id, value: None })
+    }
+
+    fn set_value(&mut self, row: &str, value: V) {
+        self.add_row(row).value = Some(value);
     }
 }
 
-fn request(row: &str, token: Token) -> NamedRequest<'_> {
-    NamedRequest { row, token: Some(token), ..NamedRequest::default() }
+fn next_id(count: usize) -> u32 {
+    u32::try_from(count).expect("memory runs out before 2^32 names")
 }

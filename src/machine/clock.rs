@@ -51,8 +51,12 @@ impl Clock {
         if length == Ms::FOREVER {
             return length;
         }
-        let true_ms = (u64::from(length.0) * 100).div_ceil(u64::from(self.rate_percent.max(1)));
-        Ms(u32::try_from(true_ms).unwrap_or(Ms::MAX.0)).min(Ms::MAX)
+        Ms(u32::try_from(self.true_ms(length)).unwrap_or(Ms::MAX.0)).min(Ms::MAX)
+    }
+
+    /// The same as [`Self::true_length`], but not limited to a day.
+    pub(crate) fn true_ms(self, length: Ms) -> u64 {
+        (u64::from(length.0) * 100).div_ceil(u64::from(self.rate_percent.max(1)))
     }
 }
 

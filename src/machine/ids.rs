@@ -76,6 +76,14 @@ pub(crate) fn as_string<S: serde::Serializer>(
     serializer.collect_str(number)
 }
 
+#[cfg(feature = "serde")]
+pub(crate) fn from_string<'de, D: serde::Deserializer<'de>>(
+    deserializer: D,
+) -> Result<i64, D::Error> {
+    let digits: String = serde::Deserialize::deserialize(deserializer)?;
+    digits.parse().map_err(serde::de::Error::custom)
+}
+
 impl Value {
     /// The value as a number. A text counts as 0.
     #[must_use]

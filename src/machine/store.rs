@@ -62,6 +62,9 @@ pub struct StoreSettings {
     /// The lock is kept here, too, so [`Policy::Holder`] compares tokens with its valid grant
     /// ([`FencedStore::set_holder`]), and nothing has to be announced.
     pub keeps_lock: bool,
+    /// A known idempotency key is a repeat even if it was used for another row. Such a write is
+    /// accepted, and nothing is written.
+    pub replays_across_rows: bool,
 }
 
 impl StoreSettings {
@@ -76,6 +79,7 @@ impl StoreSettings {
             rows: None,
             data: Vec::new(),
             keeps_lock: false,
+            replays_across_rows: false,
         }
     }
 }
@@ -318,6 +322,7 @@ impl FencedStore {
         match self.settings.policy {
             Policy::Any => Ok(()),
             Policy::Keyed | Policy::KeyOnce if offer.key.is_none() => Err(Reason::NoKey),
+            Policy::Keyed | Policy::KeyOnce if self.reuses_key(offer) => Err(Reason::KeyReused),
             // A repeated write is accepted, whatever its token.
             Policy::Keyed if self.recorded(offer.key).is_some() => Ok(()),
             Policy::KeyOnce => Ok(()),
@@ -332,6 +337,11 @@ impl FencedStore {
             | Policy::Keyed
             | Policy::Holder => self.check_token(offer),
         }
+    }
+
+    fn reuses_key(&self, offer: &WriteRequest) -> bool {
+        let is_for_other_row = self.recorded(offer.key).is_some_and(|row| row != offer.row);
+        is_for_other_row && !self.settings.replays_across_rows
     }
 
     fn has_row(&self, row: RowId) -> bool {

@@ -89,6 +89,11 @@ impl From<Ms> for Duration {
     }
 }
 
+/// The whole milliseconds of a real duration, up to the most that 64 bits hold.
+pub(crate) fn millis(length: Duration) -> u64 {
+    length.as_secs().saturating_mul(1_000).saturating_add(length.subsec_millis().into())
+}
+
 /// Why something isn't a valid duration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MsError {

@@ -1,6 +1,7 @@
 //! Fencing tokens, and the sources that mint them.
 
-use crate::{ids::LockId, time::Ms};
+use crate::{ids::LockId, time::millis};
+use core::time::Duration;
 use litemap::LiteMap;
 use std::{fmt, num::ParseIntError, ops::RangeInclusive, str::FromStr};
 
@@ -52,12 +53,14 @@ impl FromStr for Token {
 /// use core::time::Duration;
 ///
 /// let shared_counter = TokenSource::Global(Token(41));
-/// let mut locks = LockService::new(Duration::from_secs(10))?.token_source(shared_counter);
+/// let locks = LockService::new(Duration::from_secs(10))?.token_source(shared_counter);
 /// assert_eq!(locks.acquire("order 1", "A")?.token, Token(41));
 /// assert_eq!(locks.acquire("order 2", "B")?.token, Token(42));
 /// # Ok::<(), fencelab::LockError>(())
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
 pub enum TokenSource {
     /// `from 41`: one counter for this lock; 41 is the first token.
     PerKey(Token),
@@ -95,12 +98,14 @@ impl Default for TokenSource {
 /// use fencelab::{AtEnd, LockError, LockService};
 /// use core::time::Duration;
 ///
-/// let mut locks = LockService::new(Duration::from_secs(10))?.token_bits(8, AtEnd::Refuse)?;
-/// locks.skip_tokens("report", 255);
+/// let locks = LockService::new(Duration::from_secs(10))?.token_bits(8, AtEnd::Refuse)?;
+/// locks.skip_tokens("report", 255)?;
 /// assert_eq!(locks.acquire("report", "A"), Err(LockError::NoTokenLeft));
 /// # Ok::<(), LockError>(())
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(rename_all = "kebab-case"))]
 pub enum AtEnd {
     /// No more grants.
     Refuse,
@@ -113,6 +118,7 @@ pub enum AtEnd {
 
 /// The width of a counter with fewer than 64 bits.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Width {
     /// Number of bits: 1 to 63.
     pub bits: u32,
@@ -138,6 +144,7 @@ impl Width {
 
 /// One lock's counter in a snapshot of the lock service.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct CounterImage(Option<u64>);
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -245,6 +252,15 @@ impl TokenGenerator {
         self.token_after(lock, 0)
     }
 
+    /// The token that a new lock would give first. With a global counter, that depends on the other locks.
+    pub(super) fn first_token(&self, source: TokenSource, width: Option<Width>) -> Option<Token> {
+        let lock = LockId::default();
+        let mut alone = Self { global: self.global, ..Self::default() };
+        alone.set_source(lock, source);
+        alone.set_width(lock, width);
+        alone.next_token(lock)
+    }
+
     /// The next token, once this many other entries have gone into the lock's log, if it has one.
     pub(super) fn token_after(&self, lock: LockId, log_entries: u64) -> Option<Token> {
         let counter = self.counters.get(&lock).copied().unwrap_or_else(Counter::unset);
@@ -284,14 +300,14 @@ impl TokenGenerator {
     ///
     /// Returns `None` when the counter has run out of bits: wrapping around would let every old
     /// holder back in, so the grant has to fail instead.
-    pub fn mint(&mut self, lock: LockId, client_clock: Ms) -> Option<Token> {
+    pub fn mint(&mut self, lock: LockId, client_clock: impl Into<Duration>) -> Option<Token> {
         let counter = *self.counter(lock);
         match counter.source {
             TokenSource::Uuid => {
                 self.uuids_minted += 1;
                 return Some(Token(unordered(self.uuids_minted)));
             }
-            TokenSource::ClientTime => return counter.token(u64::from(client_clock.0)),
+            TokenSource::ClientTime => return counter.token(millis(client_clock.into())),
             TokenSource::Sequence { ahead, .. } => {
                 let counter = self.counter(lock);
                 counter.logged = counter.logged.checked_sub(1).unwrap_or(ahead);
@@ -378,6 +394,7 @@ fn unordered(n: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::time::Ms;
 
     const L: LockId = LockId(0);
     const M: LockId = LockId(1);

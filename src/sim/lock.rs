@@ -32,7 +32,8 @@ impl<R: Recorder> Simulation<'_, R> {
     fn acquire(&mut self, request: LockRequest<R::Id>) -> bool {
         let LockRequest { client, lock, line, .. } = request;
         let now = self.state.now;
-        let asks = AcquireRequest { now, client, lock, client_clock: self.clock_of(client) };
+        let client_clock = self.clock_of(client).into();
+        let asks = AcquireRequest { client_clock, ..AcquireRequest::new(now, client, lock) };
         let held = self.state.leases.holder(now, lock).map(|grant| grant.number);
         match self.state.leases.acquire(asks) {
             Ok(grant) => {

@@ -1,4 +1,5 @@
-//! The deadlines of a lock, for drivers whose time stays at zero: such a driver lets a deadline pass by moving it there.
+//! The deadlines of a lock, for drivers whose time stays at zero. The explorer lets a deadline pass by moving it there,
+//! and `LockService` brings all of a lock's deadlines closer.
 
 use super::{LeaseManager, nodes::Node};
 use crate::{
@@ -52,6 +53,31 @@ impl LeaseManager {
                 state.settle_nodes(Ms::ZERO);
             }
         }
+    }
+
+    /// Lets this much time pass for a lock without nodes, and then counts its times from zero again.
+    pub(crate) fn restart_time(&mut self, elapsed: Ms, lock: LockId) {
+        self.expire(elapsed, lock);
+
+        let state = self.lock_mut(lock);
+        state.free_from = state.free_from.minus(elapsed);
+        if let Some(grant) = &mut state.grant
+            && grant.expires_at != Ms::FOREVER
+        {
+            grant.expires_at = grant.expires_at.minus(elapsed);
+        }
+    }
+
+    /// When the lock delay after the latest expiry ends, whether or not [`Self::expire`] has been called.
+    pub(crate) fn lock_delay_end(&self, now: Ms, lock: LockId) -> Ms {
+        let Some(state) = self.locks.get(&lock) else { return Ms::ZERO };
+        let expired = state.grant.filter(|grant| grant.expires_at <= now);
+        expired.map_or(state.free_from, |grant| state.delay_end_after(grant))
+    }
+
+    /// Sets the end of the lock delay, which a snapshot doesn't have.
+    pub(crate) fn set_lock_delay_end(&mut self, lock: LockId, end: Ms) {
+        self.lock_mut(lock).free_from = end;
     }
 
     /// Whether a lease, a lock delay or a node's outage may be in the way of the next grant.

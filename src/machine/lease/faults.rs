@@ -10,6 +10,7 @@ use std::collections::VecDeque;
 
 /// A snapshot or replica of a lock: its grant, its last holder and its counter.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct LockImage {
     grant: Option<Grant>,
     last: Option<(ClientId, Option<Token>)>,
@@ -73,7 +74,7 @@ impl LeaseManager {
         if let (Some(grant), Some(state)) = (&mut image.grant, self.locks.get(&lock))
             && renewing
         {
-            grant.expires_at = state.lease_end(now);
+            grant.expires_at = state.settings.lease_end(now, state.settings.lease);
         }
         self.restore(now, lock, image, 0)
     }
@@ -81,6 +82,13 @@ impl LeaseManager {
     /// Skips this many numbers: other locks or keys share the counter.
     pub fn skip_tokens(&mut self, lock: LockId, numbers: u64) {
         self.tokens.skip(lock, numbers);
+    }
+
+    /// Forgets the lock's lease and its lock delay, and resets its counter.
+    pub(crate) fn forget(&mut self, lock: LockId) {
+        let state = self.lock_mut(lock);
+        *state = Lock::new(state.settings);
+        self.tokens.reset(lock);
     }
 
     /// Resets the token counter to its first number.

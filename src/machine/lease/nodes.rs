@@ -1,6 +1,6 @@
 //! A lock on several nodes, as in Redlock: each has its own clock and memory, and a majority grants it.
 
-use super::{LeaseManager, Lock};
+use super::{Denied, LeaseManager, Lock};
 use crate::{clock::Clock, ids::LockId, time::Ms};
 
 /// One node. It has room for one lease.
@@ -31,26 +31,6 @@ fn majority(nodes: &[Node]) -> usize {
     nodes.len() / 2 + 1
 }
 
-/// Gives the lock to a new grant on all free nodes. Without a majority, they're given back.
-pub(super) fn acquire(nodes: &mut [Node], now: Ms, grant: u32, until: Ms) -> bool {
-    set(nodes, grant, until, |node| node.free_from() <= now)
-}
-
-/// Extends the lease on all nodes that still have it. Without a majority, nothing changes.
-pub(super) fn renew(nodes: &mut [Node], now: Ms, grant: u32, until: Ms) -> bool {
-    set(nodes, grant, until, |node| {
-        node.grant == grant && node.has_lease(now) && node.up_from <= now
-    })
-}
-
-fn set(nodes: &mut [Node], grant: u32, until: Ms, says_yes: impl Fn(Node) -> bool) -> bool {
-    let has_majority = nodes.iter().filter(|node| says_yes(**node)).count() >= majority(nodes);
-    for node in nodes.iter_mut().filter(|node| has_majority && says_yes(**node)) {
-        *node = Node { grant, until, forgot: false, ..*node };
-    }
-    has_majority
-}
-
 /// Deletes the leases of these grants on all nodes that can be reached. A node that's down may come
 /// back with one. Returns whether there were any.
 fn delete(nodes: &mut [Node], now: Ms, is_meant: impl Fn(u32) -> bool) -> bool {
@@ -73,6 +53,50 @@ fn end(nodes: &[Node], grant: u32) -> Ms {
 }
 
 impl LeaseManager {
+    /// Gives the lock to a new grant on all free nodes.
+    pub(super) fn acquire_on_nodes(
+        &mut self,
+        now: Ms,
+        lock: LockId,
+        grant: u32,
+        until: Ms,
+    ) -> Result<(), Denied> {
+        self.set_on_nodes(lock, grant, until, |node| node.free_from() <= now)
+    }
+
+    /// Extends the lease on all nodes that still have it.
+    pub(super) fn renew_on_nodes(
+        &mut self,
+        now: Ms,
+        lock: LockId,
+        grant: u32,
+        until: Ms,
+    ) -> Result<(), Denied> {
+        self.set_on_nodes(lock, grant, until, |node| {
+            node.grant == grant && node.has_lease(now) && node.up_from <= now
+        })
+    }
+
+    /// Without a majority, nothing changes. An ordinary lock has no nodes to ask.
+    fn set_on_nodes(
+        &mut self,
+        lock: LockId,
+        grant: u32,
+        until: Ms,
+        says_yes: impl Fn(Node) -> bool,
+    ) -> Result<(), Denied> {
+        let nodes = &mut self.lock_mut(lock).nodes;
+        let agreeing = nodes.iter().filter(|node| says_yes(**node)).count();
+        if !nodes.is_empty() && agreeing < majority(nodes) {
+            return Err(Denied::NoMajority);
+        }
+
+        for node in nodes.iter_mut().filter(|node| says_yes(**node)) {
+            *node = Node { grant, until, forgot: false, ..*node };
+        }
+        Ok(())
+    }
+
     /// Deletes what the lock's nodes keep of these grants, by [`super::Grant::number`]: without a
     /// majority, a lease ends before its nodes forget it. Returns whether there was any.
     pub fn delete_on_nodes(

@@ -1,11 +1,12 @@
 //! FIFO queue of clients waiting for a lock.
 
-use super::{Denied, Grant, LeaseManager};
+use super::{AcquireRequest, Denied, Grant, LeaseManager};
 use crate::{
     ids::{ClientId, LockId},
     time::Ms,
     token::Token,
 };
+use core::time::Duration;
 
 /// How a lock queues waiting clients, first come, first served.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -22,7 +23,8 @@ pub struct Queue {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Waiter {
     pub(super) client: ClientId,
-    pub(super) client_clock: Ms,
+    pub(super) lease: Option<Ms>,
+    pub(super) client_clock: Duration,
     pub(super) token: Option<Token>,
     pub(super) lapsed: bool,
 }
@@ -41,13 +43,8 @@ pub struct NextInLine {
 
 impl LeaseManager {
     /// Adds the client to the queue; without a queue, returns `refused`.
-    pub(super) fn wait(
-        &mut self,
-        client: ClientId,
-        lock: LockId,
-        client_clock: Ms,
-        refused: Denied,
-    ) -> Denied {
+    pub(super) fn queue_or_deny(&mut self, request: AcquireRequest, refused: Denied) -> Denied {
+        let AcquireRequest { client, lock, lease, client_clock, .. } = request;
         let Self { locks, tokens, .. } = self;
         let Some(state) = locks.get_mut(&lock) else { return refused };
         let Some(queue) = state.settings.queue else { return refused };
@@ -61,7 +58,7 @@ impl LeaseManager {
             },
             false => None,
         };
-        state.waiters.push_back(Waiter { client, client_clock, token, lapsed: false });
+        state.waiters.push_back(Waiter { client, lease, client_clock, token, lapsed: false });
         Denied::Queued { token }
     }
 
@@ -105,9 +102,9 @@ impl LeaseManager {
         let is_held = self.holder(now, lock).is_some();
         let state = self.locks.get_mut(&lock).filter(|state| !is_held && state.free_from <= now)?;
         let waiter = state.waiters.pop_front()?;
-        let Waiter { client, client_clock, token, lapsed } = waiter;
+        let Waiter { client, lease, client_clock, token, lapsed } = waiter;
         if !lapsed {
-            let answer = self.grant(now, client, lock, client_clock, token);
+            let answer = self.grant(AcquireRequest { now, client, lock, lease, client_clock }, token);
             return Some(NextInLine { client, answer, truly: true });
         }
         self.grants += 1;
@@ -120,10 +117,7 @@ impl LeaseManager {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{
-        lease::{AcquireRequest, LockSettings},
-        token::TokenSource,
-    };
+    use crate::{lease::LockSettings, token::TokenSource};
     use std::assert_matches;
 
     const A: ClientId = ClientId(0);

@@ -5,6 +5,7 @@ use crate::{
     time::Ms,
     token::Token,
 };
+use core::time::Duration;
 use std::{error::Error, fmt};
 
 /// A client's request for a lock.
@@ -16,21 +17,23 @@ pub struct AcquireRequest {
     pub client: ClientId,
     /// The lock it asks for.
     pub lock: LockId,
+    /// How long the lease is to last, if not as long as the lock's settings say.
+    pub lease: Option<Ms>,
     /// What the client's own clock shows. Only [`crate::token::TokenSource::ClientTime`] uses it.
-    pub client_clock: Ms,
+    pub client_clock: Duration,
 }
 
 impl AcquireRequest {
     /// A request from a client whose clock is right.
     #[must_use]
     pub fn new(now: Ms, client: ClientId, lock: LockId) -> Self {
-        Self { now, client, lock, client_clock: now }
+        Self { now, client, lock, lease: None, client_clock: now.into() }
     }
 }
 
 /// A lock granted to a client for a limited time: a lease and its fencing token.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "camelCase"))]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Grant {
@@ -50,7 +53,7 @@ pub struct Grant {
 
 /// Why the lock service denied a request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "kind"))]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Denied {
@@ -77,6 +80,10 @@ pub enum Denied {
     NoMajority,
     /// The client can't reach the lock service. The client reports this, not the service.
     Unreachable,
+    /// The lease would last for 0 ms, as when neither the lock nor the request has a length.
+    // A timeline's lock always has one.
+    #[cfg_attr(feature = "typescript", ts(skip))]
+    NoLease,
 }
 
 impl fmt::Display for Denied {
@@ -89,6 +96,7 @@ impl fmt::Display for Denied {
             Self::Queued { .. } => f.write_str("the client waits in line for the lock"),
             Self::NoMajority => f.write_str("no majority of the lock's nodes says yes"),
             Self::Unreachable => f.write_str("the client cannot reach the lock service"),
+            Self::NoLease => f.write_str("the lease has no length"),
         }
     }
 }

@@ -18,20 +18,20 @@ pub struct StoreImage {
 }
 
 impl StoreImage {
-    /// The same snapshot, for a store that knows these rows by other ids.
-    pub(crate) fn with_row_ids(self, mut new_id: impl FnMut(RowId) -> RowId) -> Self {
-        let mut image = Self::default();
-        for (row, kept) in self.rows {
-            image.rows.insert(new_id(row), kept);
+    /// Adds a row. `operation` is the latest one under its watermark.
+    pub(crate) fn add_row(&mut self, id: RowId, row: Row, operation: u32) {
+        if row.value.is_some() {
+            self.rows.insert(id, Kept { value: row.value, version: row.version, write: row.write });
         }
-        for ((lock, row), mark) in self.marks {
-            image.marks.insert((lock, row.map(&mut new_id)), mark);
+        if row.watermark.is_some() {
+            let mark = Mark { seen: row.watermark, null: false, last: operation };
+            self.marks.insert((None, Some(id)), mark);
         }
-        for (key, row) in self.keys {
-            image.keys.insert(key, new_id(row));
-        }
-        image.existing = self.existing.map(|rows| rows.into_iter().map(new_id).collect());
-        image
+    }
+
+    /// Adds an idempotency key that was used for this row.
+    pub(crate) fn add_key(&mut self, key: KeyId, row: RowId) {
+        self.keys.insert(key, row);
     }
 }
 
@@ -79,21 +79,16 @@ impl FencedStore {
 
     /// The rows that have a value or a watermark of their own.
     pub fn rows(&self) -> impl Iterator<Item = RowId> + '_ {
-        let mut rows: Vec<RowId> = self.row_ids().collect();
+        let marked = self.marks.keys().filter_map(|(_, row)| *row);
+        let mut rows: Vec<RowId> = self.rows.keys().copied().chain(marked).collect();
         rows.sort_unstable();
         rows.dedup();
         rows.into_iter()
     }
 
-    /// The same rows as [`Self::rows`], unsorted and with repeats.
-    pub(crate) fn row_ids(&self) -> impl Iterator<Item = RowId> + '_ {
-        let marked = self.marks.keys().filter_map(|(_, row)| *row);
-        self.rows.keys().copied().chain(marked)
-    }
-
-    /// The idempotency keys that the store has recorded.
-    pub fn keys(&self) -> impl Iterator<Item = KeyId> + '_ {
-        self.keys.keys().copied()
+    /// The latest operation under a row's watermark. A token that was only raised has 0.
+    pub(crate) fn last_operation(&self, row: RowId) -> u32 {
+        self.mark(LockId::default(), row).last
     }
 
     /// The number of rows, watermarks and idempotency keys it holds.

@@ -16,7 +16,7 @@ use std::{error::Error, fmt};
 /// # Ok::<(), Reason>(())
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(rename_all = "kebab-case", tag = "kind"))]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Reason {
@@ -44,6 +44,10 @@ pub enum Reason {
     },
     /// The write has no idempotency key, and the policy requires one.
     NoKey,
+    /// The idempotency key has been used for a write to another row.
+    // A timeline's store takes that for a repeat.
+    #[cfg_attr(feature = "typescript", ts(skip))]
+    KeyReused,
     /// The row has changed since the client read it.
     Changed {
         /// Its current version.
@@ -59,6 +63,7 @@ pub enum Reason {
     BelowMin {
         /// What it would hold. JSON has it as a string, like other numbers in a store.
         #[cfg_attr(feature = "serde", serde(serialize_with = "crate::ids::as_string"))]
+        #[cfg_attr(feature = "serde", serde(deserialize_with = "crate::ids::from_string"))]
         #[cfg_attr(feature = "typescript", ts(type = "string"))]
         result: i64,
     },
@@ -78,6 +83,7 @@ impl fmt::Display for Reason {
                 write!(f, "operation {last} has been done under this token: a later one is needed")
             }
             Self::NoKey => f.write_str("the write has no idempotency key"),
+            Self::KeyReused => f.write_str("the idempotency key has been used for another row"),
             Self::Changed { version } => {
                 write!(f, "the row has changed since it was read: it has version {version} now")
             }

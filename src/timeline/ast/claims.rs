@@ -137,7 +137,7 @@ pub enum FinalClaim {
 }
 
 impl DenialKind {
-    /// The reason as a word. Waiting in the queue isn't a denial.
+    /// The reason as a word. Waiting in the queue isn't a denial, and a timeline's lock always has a lease.
     pub(crate) fn of(denied: Denied) -> Option<Self> {
         match denied {
             Denied::Held { .. } => Some(Self::Held),
@@ -146,7 +146,7 @@ impl DenialKind {
             Denied::LockDelay { .. } => Some(Self::LockDelay),
             Denied::NoMajority => Some(Self::NoMajority),
             Denied::Unreachable => Some(Self::Unreachable),
-            Denied::Queued { .. } => None,
+            Denied::Queued { .. } | Denied::NoLease => None,
         }
     }
 }
@@ -159,7 +159,7 @@ impl From<Reason> for ReasonKind {
             Reason::Missing => Self::Missing,
             Reason::NotHolder { .. } => Self::NotHolder,
             Reason::OldOperation { .. } => Self::OldOperation,
-            Reason::NoKey => Self::NoKey,
+            Reason::NoKey | Reason::KeyReused => Self::NoKey,
             Reason::Changed { .. } => Self::Changed,
             Reason::Exists => Self::Exists,
             Reason::NoRow => Self::NoRow,

@@ -81,6 +81,7 @@ impl LockSpec {
             regrants_same_token: self.regrants_same_token,
             clock: self.clock,
             nodes: self.nodes,
+            time_limit: Ms::MAX,
         }
     }
 }
@@ -137,6 +138,7 @@ impl StoreSpec {
             rows: self.rows.clone(),
             data: self.data.clone(),
             keeps_lock: self.keeps.is_some(),
+            replays_across_rows: true,
         }
     }
 }

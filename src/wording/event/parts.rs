@@ -61,6 +61,7 @@ pub(in crate::wording) fn denied(reason: Denied, cast: &Cast, lang: Lang) -> Str
         Denied::NoMajority => {
             pick!(lang, zh: "同意的节点没有过半", en: "no majority of the nodes agrees").to_owned()
         }
+        Denied::NoLease => pick!(lang, zh: "租约没有长度", en: "the lease has no length").to_owned(),
         Denied::Unreachable => {
             pick!(lang, zh: "连不上锁服务", en: "the lock service is unreachable").to_owned()
         }
@@ -92,6 +93,9 @@ pub(in crate::wording) fn refusal(token: Option<Token>, reason: Reason, lang: La
             en: "this token already did operation {last}, and the next needs a higher number"),
         Reason::NoKey => {
             pick!(lang, zh: "没有带幂等键", en: "it has no idempotency key").to_owned()
+        }
+        Reason::KeyReused => {
+            pick!(lang, zh: "幂等键在别的行用过", en: "its key was used for another row").to_owned()
         }
         Reason::Changed { version } => say!(lang,
             zh: "这一行读过之后又被改了，现在是第{version}版",

@@ -17,6 +17,7 @@ pub fn of_the_model(result: Result<Accepted, Reason>) -> Answer {
         Err(Reason::NotHolder { .. }) => "not-holder",
         Err(Reason::OldOperation { .. }) => "old-operation",
         Err(Reason::NoKey) => "no-key",
+        Err(Reason::KeyReused) => "key-reused",
         Err(Reason::Changed { .. }) => "changed",
         Err(Reason::Exists) => "exists",
         Err(Reason::NoRow) => "no-row",

@@ -19,7 +19,6 @@ const LAYERS: [Folder; 17] = [
             // The names under which `lib.rs` re-exports the machines.
             "client | clock | ids | lease | rows | store | time | token",
             "machine",
-            "named",
             "facade",
             "timeline/limits",
             "timeline/words",

@@ -217,6 +217,7 @@ fn why_not(reason: Reason, sent: Option<Token>, timeline: &Timeline, lang: Lang)
             say!(lang, zh: "#{last}做过了", en: "#{last} is done")
         }
         (Reason::NoKey, _) => say!(lang, zh: "没带幂等键", en: "no key"),
+        (Reason::KeyReused, _) => say!(lang, zh: "幂等键用过了", en: "key used"),
         (Reason::Changed { .. }, _) => say!(lang, zh: "读后被改过", en: "changed since"),
         (Reason::Exists, _) => say!(lang, zh: "已存在", en: "exists"),
         (Reason::NoRow, _) => say!(lang, zh: "没有这一行", en: "no such row"),
