@@ -1,11 +1,13 @@
 //! Tests what `LockService` and `Store` add to the machines: names, values, a clock, limits and backups.
 
-use fencelab::{AtEnd, LockError, LockService, Policy, Reason, Store, Token, TokenSource, Written};
+use fencelab::{
+    AtEnd, Lease, LockError, LockOptions, LockService, Policy, Reason, Store, Token, TokenSource, Written,
+};
 use proptest::{
     prelude::*,
     test_runner::{Config, RngSeed},
 };
-use std::{collections::BTreeMap, error::Error, time::Duration};
+use std::{collections::BTreeMap, error::Error, sync::{Arc, Mutex}, thread, time::Duration};
 
 type TestResult = Result<(), Box<dyn Error + Send + Sync>>;
 
@@ -23,7 +25,7 @@ fn held_by(client: &str) -> LockError {
 
 #[test]
 fn any_name_is_a_lock_with_its_own_lease_and_counter() -> TestResult {
-    let mut locks = service();
+    let locks = service();
     for lock in ["", "订单 1", "订单 2"] {
         assert_eq!(locks.holder(lock), None);
         let lease = locks.acquire(lock, "甲")?;
@@ -37,8 +39,13 @@ fn any_name_is_a_lock_with_its_own_lease_and_counter() -> TestResult {
 #[test]
 fn a_setting_beyond_its_limit_is_an_error() {
     let fraction = Duration::from_micros(1_500);
-    for lease in [Duration::ZERO, fraction, DAY + MILLISECOND, Duration::MAX] {
+    for lease in [Duration::ZERO, fraction, DAY * 45 + MILLISECOND, Duration::MAX - MILLISECOND] {
         assert_eq!(LockService::new(lease).err(), Some(LockError::InvalidLease(lease)));
+        assert_eq!(service().acquire_for("L", "A", lease), Err(LockError::InvalidLease(lease)));
+    }
+    for delay in [fraction, DAY + MILLISECOND] {
+        let options = LockOptions { lock_delay: Some(delay), ..LockOptions::default() };
+        assert_eq!(service().define("L", options), Err(LockError::InvalidLockDelay(delay)));
     }
     for bits in [0, 64, u32::MAX] {
         assert_eq!(
@@ -49,29 +56,142 @@ fn a_setting_beyond_its_limit_is_an_error() {
 }
 
 #[test]
-fn the_end_of_the_day_shortens_no_lease_and_grants_no_lock() -> TestResult {
-    let mut locks = service();
-    locks.advance(DAY - LEASE)?;
-    let last = locks.acquire("L", "A")?;
-    assert_eq!(last.expires_at, DAY);
-
-    locks.advance(MILLISECOND)?;
-    assert_eq!(locks.renew(&last), Err(LockError::TimeLimit));
-    assert_eq!(locks.acquire("L", "B"), Err(held_by("A")));
-    assert_eq!(locks.acquire("M", "B"), Err(LockError::TimeLimit));
-
-    assert_eq!(locks.advance(LEASE), Err(LockError::TimeLimit));
+fn the_end_of_time_shortens_no_lease_and_frees_no_lock() -> TestResult {
+    let locks = service();
     assert_eq!(locks.advance(Duration::MAX), Err(LockError::TimeLimit));
-    assert_eq!(service().advance(DAY + Duration::from_nanos(1)), Err(LockError::TimeLimit));
-    locks.advance(LEASE - MILLISECOND)?;
-    assert_eq!(locks.now(), DAY);
-    assert_eq!(locks.acquire("L", "B"), Err(LockError::TimeLimit));
+    locks.advance(LockService::TIME_MAX)?;
+    assert_eq!(locks.acquire("L", "A")?.expires_at, LockService::TIME_MAX + LEASE);
+
+    assert_eq!(locks.advance(Duration::from_nanos(1)), Err(LockError::TimeLimit));
+    assert_eq!(locks.now(), LockService::TIME_MAX);
+    assert_eq!(locks.acquire("L", "B"), Err(held_by("A")));
     Ok(())
 }
 
 #[test]
+fn it_follows_a_clock_from_any_start_and_refuses_one_that_goes_back() -> TestResult {
+    let start = DAY * 20_000;
+    let clock = Arc::new(Mutex::new(start + DAY));
+    let set_clock = |time| *clock.lock().expect("no panic") = time;
+    let shown = Arc::clone(&clock);
+    let locks = service().with_clock(move || *shown.lock().expect("no panic"));
+    locks.define("L", LockOptions::default())?;
+
+    set_clock(start);
+    assert_eq!(locks.acquire("L", "A")?.expires_at, start + LEASE);
+    set_clock(start + LEASE);
+    locks.acquire("L", "B")?;
+    locks.advance(LEASE)?;
+    assert_eq!(locks.acquire("L", "A")?.granted_at, start + LEASE * 2);
+
+    set_clock(start);
+    assert_eq!(locks.acquire("M", "A"), Err(LockError::TimeWentBack { now: start + LEASE * 2 }));
+    Ok(())
+}
+
+#[test]
+fn a_renewal_keeps_the_length_that_its_lease_named_last() -> TestResult {
+    let locks = LockService::default();
+    assert_eq!(locks.acquire("L", "A"), Err(LockError::NoLease));
+    let lease = locks.acquire_for("L", "A", DAY)?;
+    locks.advance(LEASE)?;
+    assert_eq!(locks.renew(&lease)?.expires_at, LEASE + DAY);
+    assert_eq!(locks.renew_for(&lease, LEASE)?.expires_at, LEASE * 2);
+    assert_eq!(locks.renew(&lease)?.expires_at, LEASE * 2);
+    Ok(())
+}
+
+#[test]
+fn threads_share_one_service() {
+    let locks = service();
+    let acquire = |client: usize| {
+        let locks = locks.clone();
+        thread::spawn(move || locks.acquire("L", &client.to_string()).is_ok())
+    };
+    let threads: Vec<_> = (0..8).map(acquire).collect();
+    let granted = threads.into_iter().map(|thread| thread.join().expect("no panic"));
+    assert_eq!(granted.filter(|is_granted| *is_granted).count(), 1);
+}
+
+#[test]
+fn a_name_is_ambiguous_while_its_unreleased_lease_is_among_the_last_thousand() -> TestResult {
+    for (others, is_ambiguous) in [(999, true), (1_000, false)] {
+        let locks = service();
+        locks.acquire("L", "A")?;
+        for other in 0..others {
+            locks.advance(LEASE)?;
+            locks.acquire("L", &other.to_string())?;
+        }
+        locks.advance(LEASE)?;
+        let lease = locks.acquire("L", "A")?;
+        let expected = if is_ambiguous { Err(LockError::Ambiguous) } else { Ok(lease) };
+        assert_eq!(locks.lease_of("L", "A"), expected);
+    }
+    Ok(())
+}
+
+/// One lock in plain 128-bit time, which shares no code with ours.
+#[derive(Clone, Copy, Default)]
+struct ModelLock {
+    /// The token and the end of the latest lease, until it's released.
+    lease: Option<(u64, u128)>,
+    grants: u64,
+}
+
+proptest! {
+    #![proptest_config(Config { cases: 128, rng_seed: RngSeed::Fixed(41), failure_persistence: None, ..Config::default() })]
+
+    /// The machine's own time ends after 49 days, so the waits and the leases here cross that again and again.
+    #[test]
+    fn a_lease_and_its_lock_delay_last_exactly_their_length_at_any_time(
+        steps in prop::collection::vec((0..9, 0..2_usize, 0..7_usize), 100),
+    ) {
+        let lengths = [MILLISECOND, LEASE, DAY, DAY * 4, DAY * 44, DAY * 45, Lease::FOREVER];
+        let options = LockOptions { lock_delay: Some(DAY), ..LockOptions::default() };
+        let locks = LockService::default().with_options(options)?;
+        let mut models = [ModelLock::default(); 2];
+        let mut backup = (locks.backup(), models);
+
+        for (action, which, length) in steps {
+            let (name, length) = (["L", "M"][which], lengths[length]);
+            let now = locks.now().as_millis();
+            let end = if length == Lease::FOREVER { length.as_millis() } else { now + length.as_millis() };
+            let model = &mut models[which];
+            match (action, locks.holder(name)) {
+                (0..=2, _) => locks.advance(length.min(DAY * 60))?,
+                (3, Some(lease)) => {
+                    locks.renew_for(&lease, length)?;
+                    model.lease = Some((lease.token.0, end));
+                }
+                (4, Some(lease)) => {
+                    locks.release(&lease)?;
+                    model.lease = None;
+                }
+                (5, _) if which == 0 => backup = (locks.backup(), models),
+                (5, _) => {
+                    locks.restore(&backup.0);
+                    models = backup.1;
+                }
+                _ => {
+                    let is_free = model.lease.is_none_or(|(_, end)| end + DAY.as_millis() <= now);
+                    prop_assert_eq!(locks.acquire_for(name, "A", length).is_ok(), is_free);
+                    if is_free {
+                        model.grants += 1;
+                        model.lease = Some((model.grants, end));
+                    }
+                }
+            }
+
+            let valid = models[which].lease.filter(|(_, end)| locks.now().as_millis() < *end);
+            let held = locks.holder(name).map(|lease| (lease.token.0, lease.expires_at.as_millis()));
+            prop_assert_eq!(held, valid);
+        }
+    }
+}
+
+#[test]
 fn steps_below_a_millisecond_add_up() -> TestResult {
-    let mut locks = LockService::new(MILLISECOND)?;
+    let locks = LockService::new(MILLISECOND)?;
     locks.acquire("L", "A")?;
     locks.advance(MILLISECOND / 2)?;
     assert!(locks.holder("L").is_some());
@@ -82,7 +202,7 @@ fn steps_below_a_millisecond_add_up() -> TestResult {
 
 #[test]
 fn an_old_lease_does_not_end_the_next_one_of_its_client_even_with_the_same_token() -> TestResult {
-    let mut locks = service();
+    let locks = service();
     let backup = locks.backup();
     let old = locks.acquire("L", "A")?;
     locks.restore(&backup);
@@ -98,18 +218,17 @@ fn an_old_lease_does_not_end_the_next_one_of_its_client_even_with_the_same_token
 
 #[test]
 fn a_slow_client_clock_gives_a_lower_token() -> TestResult {
-    let mut locks = service().token_source(TokenSource::ClientTime);
+    let locks = service().token_source(TokenSource::ClientTime);
     locks.advance(LEASE)?;
     assert_eq!(locks.acquire("L", "A")?.token, Token(10_000));
     locks.advance(LEASE)?;
-    assert_eq!(locks.acquire_with_clock("L", "B", DAY * 2), Err(LockError::TimeLimit));
     assert_eq!(locks.acquire_with_clock("L", "B", LEASE / 2)?.token, Token(5_000));
     Ok(())
 }
 
 #[test]
 fn a_new_lock_does_not_revive_a_shared_counter_that_has_run_out() -> TestResult {
-    let mut locks = service().token_source(TokenSource::Global(Token(u64::MAX)));
+    let locks = service().token_source(TokenSource::Global(Token(u64::MAX)));
     locks.acquire("L", "A")?;
     assert_eq!(locks.acquire("M", "B"), Err(LockError::NoTokenLeft));
     Ok(())
@@ -118,7 +237,7 @@ fn a_new_lock_does_not_revive_a_shared_counter_that_has_run_out() -> TestResult 
 #[test]
 fn a_restore_sets_back_locks_that_are_newer_than_the_backup() -> TestResult {
     for source in [TokenSource::PerKey, TokenSource::Global, TokenSource::Log] {
-        let mut locks = service().token_source(source(Token(41)));
+        let locks = service().token_source(source(Token(41)));
         locks.acquire("old", "A")?;
         let backup = locks.backup();
         locks.advance(LEASE)?;
@@ -132,8 +251,8 @@ fn a_restore_sets_back_locks_that_are_newer_than_the_backup() -> TestResult {
 }
 
 #[test]
-fn a_restore_brings_back_a_holder_whose_name_was_forgotten() -> TestResult {
-    let mut locks = service();
+fn a_restore_brings_back_a_holder_after_many_others() -> TestResult {
+    let locks = service();
     let first = locks.acquire("L", "first")?;
     let backup = locks.backup();
     locks.release(&first)?;
@@ -150,12 +269,12 @@ fn a_restore_brings_back_a_holder_whose_name_was_forgotten() -> TestResult {
 
 #[test]
 fn a_backup_moves_to_a_service_with_wider_tokens() -> TestResult {
-    let mut narrow = service().tokens_from(255).token_bits(8, AtEnd::Refuse)?;
+    let narrow = service().tokens_from(255).token_bits(8, AtEnd::Refuse)?;
     let old = narrow.acquire("L", "A")?;
     narrow.advance(LEASE)?;
     assert_eq!(narrow.acquire("L", "A"), Err(LockError::NoTokenLeft));
 
-    let mut wide = service();
+    let wide = service();
     wide.restore(&narrow.backup());
     assert_eq!(wide.acquire("L", "A")?.token, Token(256));
     assert_eq!(wide.release(&old), Err(LockError::NotHolder));
@@ -204,14 +323,14 @@ fn a_policy_without_keys_records_nothing() -> TestResult {
 
 #[test]
 fn locks_counters_rows_and_keys_can_be_read() -> TestResult {
-    let mut locks = service();
+    let locks = service();
     assert_eq!(locks.next_token("M"), Some(Token(41)));
     assert_eq!(locks.locks().count(), 0, "asking defines no lock");
     locks.acquire("M", "A")?;
-    locks.skip_tokens("L", 9);
-    let counters: Vec<_> = locks.locks().map(|lock| (lock, locks.next_token(lock))).collect();
-    assert_eq!(counters, [("L", Some(Token(50))), ("M", Some(Token(42)))]);
-    assert!(format!("{locks:?}").contains(r#""M": Some(Token(42))"#));
+    locks.skip_tokens("L", 9)?;
+    let counters: Vec<_> = locks.locks().map(|lock| locks.next_token(&lock)).collect();
+    assert_eq!(counters, [Some(Token(50)), Some(Token(42))]);
+    assert_eq!(locks.locks().collect::<Vec<_>>(), ["L", "M"]);
 
     let mut store = Store::new(Policy::Keyed).with_row("started", 1);
     store.raise("raised", Token(41))?;
@@ -224,17 +343,32 @@ fn locks_counters_rows_and_keys_can_be_read() -> TestResult {
 
 #[test]
 fn a_failed_test_can_print_both_by_their_names() -> TestResult {
-    let mut locks = service();
+    let locks = service();
     let mut store = Store::new(Policy::Greater);
     store.write("row", 95, locks.acquire("L", "A")?.token)?;
-    assert!(format!("{locks:?}").contains(r#"lock: "L", holder: "A", token: Token(41)"#));
-    assert_eq!(
-        format!("{:?}", locks.backup()),
-        r#"LockBackup { taken_at: 0ns, locks: ["L"], .. }"#
-    );
-    assert!(
-        format!("{store:?}").contains(r#"values: {"row": 95}, watermarks: {"row": Token(41)}"#)
-    );
+    assert!(format!("{locks:?}").contains(r#"holder: Some("A"), token: Some(Token(41))"#));
+    let row = r#"name: "row", value: Some(95), watermark: Some(Token(41))"#;
+    assert!(format!("{store:?}").contains(row));
+    Ok(())
+}
+
+#[test]
+fn equality_sees_the_state() -> TestResult {
+    let (locks, other) = (service(), service());
+    let lease = locks.acquire("L", "A")?;
+    assert_ne!(locks, other);
+    other.acquire("L", "A")?;
+    assert_eq!(locks, other);
+    assert_eq!(other.release(&lease), Err(LockError::NotHolder), "the lease is the first one's");
+
+    let stored = |value, operation| -> Result<_, Reason> {
+        let mut store = Store::new(Policy::Operation);
+        store.write_with_operation("row", value, Token(41), operation)?;
+        Ok(store)
+    };
+    assert_eq!(stored(90, 1)?, stored(90, 1)?);
+    assert_ne!(stored(90, 1)?, stored(95, 1)?);
+    assert_ne!(stored(90, 1)?, stored(90, 2)?);
     Ok(())
 }
 
@@ -243,7 +377,7 @@ fn a_failed_test_can_print_both_by_their_names() -> TestResult {
 struct Model {
     values: BTreeMap<String, usize>,
     watermarks: BTreeMap<String, Token>,
-    recorded: BTreeMap<String, usize>,
+    recorded: BTreeMap<String, (String, usize)>,
 }
 
 impl Model {
@@ -254,8 +388,11 @@ impl Model {
         token: Token,
         key: &str,
     ) -> Result<Written<usize>, Reason> {
-        if let Some(&recorded) = self.recorded.get(key) {
-            return Ok(Written::Replayed(recorded));
+        if let Some((first_row, recorded)) = self.recorded.get(key) {
+            if first_row != row {
+                return Err(Reason::KeyReused);
+            }
+            return Ok(Written::Replayed(*recorded));
         }
         if let Some(&seen) = self.watermarks.get(row).filter(|seen| **seen > token) {
             return Err(Reason::Stale { seen });
@@ -263,7 +400,7 @@ impl Model {
 
         self.watermarks.insert(row.to_owned(), token);
         self.values.insert(row.to_owned(), value);
-        self.recorded.insert(key.to_owned(), value);
+        self.recorded.insert(key.to_owned(), (row.to_owned(), value));
         Ok(Written::Applied(value))
     }
 
@@ -279,7 +416,7 @@ impl Model {
 proptest! {
     #![proptest_config(Config { cases: 64, rng_seed: RngSeed::Fixed(41), failure_persistence: None, ..Config::default() })]
 
-    /// Two stores swap backups. There are enough names for both to forget some, and to reuse their ids.
+    /// Two stores swap backups. Each knows the same rows and keys by other ids.
     #[test]
     fn values_watermarks_and_keys_stay_with_their_names(
         steps in prop::collection::vec((0..2_usize, 0..20, 0..24, 0..40, 0..9_u64), 200),
@@ -307,7 +444,7 @@ proptest! {
             }
             prop_assert_eq!(store.get(&row), model.values.get(&row));
             prop_assert_eq!(store.watermark(&row), model.watermarks.get(&row).copied());
-            prop_assert_eq!(store.recorded(&key), model.recorded.get(&key));
+            prop_assert_eq!(store.recorded(&key), model.recorded.get(&key).map(|(_, value)| value));
         }
     }
 }

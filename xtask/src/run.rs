@@ -90,7 +90,8 @@ pub fn own_program(name: &str) -> Outcome<Command> {
 /// crates a second time.
 pub fn build_as_tested(name: &str) -> Command {
     let mut command = cargo();
-    command.args(["build", "--workspace", "--example", "digests", "--bin", name]);
+    command.args(["build", "--workspace", "--bin", name]);
+    command.args(["--example", "digests", "--example", "library_answers"]);
     command
 }
 

@@ -191,6 +191,9 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     Ok(Some(stamp))
 }
 
+/// wasm-bindgen's script needs these two as it loads, and Jest's jsdom hides them. A bundler would try to resolve an `import`.
+const TEXT_CODECS: &str = r#"const { TextDecoder, TextEncoder } = globalThis.TextDecoder ? globalThis : globalThis.process?.getBuiltinModule("node:util") ?? {};"#;
+
 /// The files of a module.
 struct Module<'a> {
     folder: PathBuf,
@@ -202,15 +205,22 @@ impl Module<'_> {
         self.folder.join(format!("{}_bg.wasm", self.name))
     }
 
+    fn script(&self) -> PathBuf {
+        self.folder.join(format!("{}.js", self.name))
+    }
+
     /// Writes the module and its JavaScript.
     fn bind(&self, raw: &Path) -> Outcome {
-        run(built(BINDGEN).arg(raw).arg(&self.folder).arg(self.name))
+        run(built(BINDGEN).arg(raw).arg(&self.folder).arg(self.name))?;
+        let script = self.script();
+        let text = about(&script, fs::read_to_string(&script))?;
+        about(&script, fs::write(&script, format!("{TEXT_CODECS}\n{text}")))
     }
 
     /// Yew finds an event's listener by numbers that it stores on the elements, and each module counts from zero. Under
     /// the same property names, a click in a figure could call the listener of the question around it.
     fn rename_yew_properties(&self) -> Outcome {
-        let script = self.folder.join(format!("{}.js", self.name));
+        let script = self.script();
         let text = about(&script, fs::read_to_string(&script))?;
         let renamed = text.replace("arg0.__yew_", &format!("arg0.__{}_", self.name));
         if renamed == text || renamed.contains(".__yew_") {

@@ -460,7 +460,7 @@ fn alphabet(policy: Policy, scope: Scope) -> Vec<Call> {
 }
 
 fn settings(policy: Policy) -> Vec<StoreSettings> {
-    let plain = StoreSettings::new(policy);
+    let plain = StoreSettings { replays_across_rows: true, ..StoreSettings::new(policy) };
     let mut all = vec![
         plain.clone(),
         StoreSettings {

@@ -1,5 +1,6 @@
-// Checks the arguments of the three classes. Nothing is coerced: a wrong argument is an error that names it, and says
-// what would be right.
+// Checks that the arguments of the three classes can be converted for Rust, which checks their limits. Nothing is
+// coerced: a wrong argument is an error that names it, and says what would be right.
+import { cloneDeep } from "es-toolkit";
 import type { Words } from "fencelab/index";
 import { badArgument } from "./errors";
 
@@ -14,8 +15,6 @@ const QUOTED_LENGTH_MAX = 40;
 
 const TOKEN_MAX = 2n ** 64n - 1n;
 const COUNT_MAX = 2 ** 32 - 1;
-const DAY_MS = 86_400_000;
-const NAME_LENGTH_MAX = 1_024;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /** Describes a value without calling any of its own code. */
@@ -59,20 +58,29 @@ function mustBe(argument: string, expected: Words, value: unknown): Error {
   });
 }
 
-function isWhole(value: unknown, min: number, max: number): value is number {
-  return typeof value === "number" && Number.isInteger(value) && value >= min && value <= max;
+function isWhole(value: unknown): value is number {
+  return typeof value === "number" && Number.isInteger(value) && value >= 0 && value <= COUNT_MAX;
 }
 
-export function whole(value: unknown, argument: string, min = 0, max = COUNT_MAX): number {
-  if (isWhole(value, min, max)) return value;
-  throw mustBe(argument, { zh: `${min}到${max}之间的整数`, en: `a whole number from ${min} to ${max}` }, value);
+export function whole(value: unknown, argument: string): number {
+  if (isWhole(value)) return value;
+  throw mustBe(argument, { zh: `0到${COUNT_MAX}之间的整数`, en: `a whole number from 0 to ${COUNT_MAX}` }, value);
 }
 
 export function time(value: unknown, argument: string): number {
-  if (isWhole(value, 0, DAY_MS)) return value;
-  const zh = `0到${DAY_MS}（一天）之间的整数毫秒`;
-  const en = `a whole number of milliseconds from 0 to ${DAY_MS} (one day)`;
-  throw mustBe(argument, { zh, en }, value);
+  if (typeof value === "number" && value >= 0) return value;
+  throw mustBe(argument, { zh: "非负的毫秒数", en: "a number of milliseconds that isn't negative" }, value);
+}
+
+export function callable(value: unknown, argument: string): () => unknown {
+  if (typeof value === "function") return value as () => unknown;
+  throw mustBe(argument, { zh: "函数（比如() => Date.now()）", en: "a function, such as () => Date.now()" }, value);
+}
+
+/** A copy of a row's value, so that the caller's later changes don't reach the store. `undefined` stands for no value. */
+export function rowValue(value: unknown, argument: string): unknown {
+  if (value !== undefined) return cloneDeep(value);
+  throw mustBe(argument, { zh: "一个值（比如null）", en: "a value, such as null" }, value);
 }
 
 export function boolean(value: unknown, argument: string): boolean {
@@ -80,7 +88,7 @@ export function boolean(value: unknown, argument: string): boolean {
   throw mustBe(argument, { zh: "true或false", en: "true or false" }, value);
 }
 
-export function string(value: unknown, argument: string): string {
+function string(value: unknown, argument: string): string {
   if (typeof value === "string") return value;
   throw mustBe(argument, { zh: "字符串", en: "a string" }, value);
 }
@@ -88,10 +96,6 @@ export function string(value: unknown, argument: string): string {
 /** A name has to be well-formed, because two names with different lone surrogates would become equal in UTF-8. */
 export function name(value: unknown, argument: string): string {
   const text = string(value, argument);
-  if (text.length > NAME_LENGTH_MAX) {
-    const zh = `最多只能有${NAME_LENGTH_MAX}个UTF-16码元`;
-    throw wrong(argument, { zh, en: `must have at most ${NAME_LENGTH_MAX} UTF-16 code units` });
-  }
   if (LONE_SURROGATE.test(text)) {
     throw wrong(argument, { zh: "含有不成对的代理码元", en: "must be well-formed: it contains a lone surrogate" });
   }
@@ -100,7 +104,7 @@ export function name(value: unknown, argument: string): string {
 
 export function token(value: unknown, argument: string): bigint {
   if (typeof value === "number") {
-    const example = isWhole(value, 0, COUNT_MAX) ? `${value}n` : "it like 41n";
+    const example = isWhole(value) ? `${value}n` : "it like 41n";
     throw wrong(argument, {
       zh: `必须是bigint（比如41n），不能是${value}：number分不清2^53和2^53 + 1`,
       en: `must be a bigint: write ${example}, not ${value} (a number cannot tell 2^53 from 2^53 + 1)`,
@@ -149,13 +153,4 @@ export function only(given: Given, argument: string, known: readonly string[]): 
       en: `${argument} has no property \`${key}\`; it takes ${list}`,
     });
   }
-}
-
-/** Refuses the arguments of a constructor that has none, because settings there would go unnoticed. */
-export function none(given: readonly unknown[], className: string, instead: string): void {
-  if (given.length === 0) return;
-  throw badArgument("arguments", {
-    zh: `new ${className}()没有参数：请用${instead}设置每一把锁`,
-    en: `new ${className}() takes no arguments: set up each lock with ${instead}`,
-  });
 }

@@ -9,3 +9,8 @@ export function coded(code: FencelabError["code"], message: string, options?: Er
 export function badArgument(argument: string, sentence: Words, options?: ErrorOptions): BadArgument {
   return Object.assign(new Error(sentence.en, options), { code: "bad-argument" as const, argument, sentence });
 }
+
+/** Wraps an error of the caller's own function, so that the guard doesn't take it for a panic. The guard throws its `cause`. */
+export function thrownByCaller(cause: unknown): Error {
+  return Object.assign(new Error("", { cause }), { code: "thrown-by-caller" });
+}

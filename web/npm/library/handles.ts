@@ -13,11 +13,12 @@ interface Handle<Raw> {
 }
 
 /** The objects and the backups of one class. */
-export class Handles<Name extends string, Raw extends { free(): void }> {
+export class Handles<Name extends string, Raw extends { free(): void }, RawBackup = never> {
   readonly #name: Name;
   readonly #guard: Guard;
-  readonly #objects = new WeakMap<object, Handle<Raw>>();
-  readonly #backups = new WeakMap<object, Handle<Raw>>();
+  /** A property leads to an object's handle, because a proxy such as Vue's `ref` passes on nothing else. */
+  readonly #key = Symbol("handle");
+  readonly #backups = new WeakMap<object, Handle<RawBackup>>();
 
   constructor(name: Name, guard: Guard) {
     this.#name = name;
@@ -25,8 +26,14 @@ export class Handles<Name extends string, Raw extends { free(): void }> {
   }
 
   attach(object: object, create: () => Raw): void {
-    const raw = this.#guard.call(create);
-    this.#objects.set(object, { raw, generation: this.#guard.generation });
+    const handle: Handle<Raw> = { raw: this.#guard.call(create), generation: this.#guard.generation };
+    // Such a proxy would wrap the handle too, but leaves a function alone.
+    Object.defineProperty(object, this.#key, { value: () => handle });
+
+    // `deepEqual` and `toEqual` compare only an object's own enumerable properties.
+    const prototype: object = Object.getPrototypeOf(object);
+    const get = (): unknown => Reflect.get(prototype, "state", object);
+    Object.defineProperty(object, "state", { get, enumerable: true, configurable: true });
   }
 
   /** Does the work of a method, with the module's object behind `object`. */
@@ -49,13 +56,13 @@ export class Handles<Name extends string, Raw extends { free(): void }> {
   }
 
   /** Returns a handle for this copy of an object. */
-  addBackup(raw: Raw): { readonly backupOf: Name } {
+  addBackup(raw: RawBackup): { readonly backupOf: Name } {
     const backup = Object.freeze({ backupOf: this.#name });
     this.#backups.set(backup, { raw, generation: this.#guard.generation });
     return backup;
   }
 
-  findBackup(backup: object): Raw {
+  findBackup(backup: object): RawBackup {
     const handle = this.#backups.get(backup);
     if (!handle?.raw) {
       throw badArgument("backup", {
@@ -68,15 +75,15 @@ export class Handles<Name extends string, Raw extends { free(): void }> {
   }
 
   #find(object: object, method: string): Handle<Raw> {
-    const handle = this.#objects.get(object);
-    if (handle) return handle;
+    const getHandle: (() => Handle<Raw>) | undefined = Object(object)[this.#key];
+    if (getHandle) return getHandle();
 
     const name = this.#name;
     throw badArgument("this", {
-      zh: `${name}.${method}只能在${name}对象本身上调用，不能用它的副本或代理。要传递这个方法，请写成(…) => object.${method}(…)`,
+      zh: `${name}.${method}只能在${name}对象本身上调用，不能用它的副本。要传递这个方法，请写成(…) => object.${method}(…)`,
       en:
         `${name}.${method} was called on something else: call it on a ${name} itself, ` +
-        `not on a copy or a proxy of one, and pass it on as (…) => object.${method}(…)`,
+        `not on a copy of one, and pass it on as (…) => object.${method}(…)`,
     });
   }
 }

@@ -1,16 +1,17 @@
 // The class `LeaseManager`. `types/classes.d.ts` describes its calls.
 import type * as Api from "fencelab/index";
-import type { RawLeaseManager } from "fencelab/machines";
+import type { LeaseParts, RawLeaseManager, RawLockBackup } from "fencelab/machines";
 import * as check from "./arguments";
-import { badArgument } from "./errors";
+import { badArgument, thrownByCaller } from "./errors";
 import type { Guard } from "./guard";
 import { Handles } from "./handles";
 import { machineClass } from "./machine";
 import { checkSource, checkWidth } from "./tokens";
 
+const SETTING_KEYS = ["lease", "tokens", "lockDelay", "width"];
 const LOCK_KEYS = ["lock", "now"];
 const HOLDER_KEYS = ["lock", "client", "now"];
-const ACQUIRE_KEYS = [...HOLDER_KEYS, "clientClock"];
+const ACQUIRE_KEYS = [...HOLDER_KEYS, "lease", "clientClock"];
 /** A lease comes as part of an answer, which begins with `granted`, `renewed`, `released` or `holds`. */
 const LEASE_KEYS = [
   "granted",
@@ -18,6 +19,7 @@ const LEASE_KEYS = [
   "holder",
   "token",
   "number",
+  "manager",
   "grantedAt",
   "expiresAt",
   "now",
@@ -26,14 +28,46 @@ const LEASE_KEYS = [
   "holds",
 ];
 
-function readSettings(given: check.Given) {
-  check.only(given, "settings", ["lease", "tokens", "lockDelay", "width"]);
+type LeaseMethod = "renew" | "release" | "check";
+
+function readSettings(given: check.Given, argument: string) {
   return {
-    lease: check.time(given["lease"], "settings.lease"),
-    lockDelay: check.optional(given["lockDelay"], "settings.lockDelay", check.time) ?? 0,
-    source: check.optional(given["tokens"], "settings.tokens", checkSource),
-    width: check.optional(given["width"], "settings.width", checkWidth),
+    lease: check.optional(given["lease"], `${argument}.lease`, check.time),
+    lockDelay: check.optional(given["lockDelay"], `${argument}.lockDelay`, check.time),
+    source: check.optional(given["tokens"], `${argument}.tokens`, checkSource),
+    width: check.optional(given["width"], `${argument}.width`, checkWidth),
   };
+}
+
+function readLockSettings(given: check.Given) {
+  check.only(given, "settings", SETTING_KEYS);
+  return readSettings(given, "settings");
+}
+
+function readOptions(given: check.Given) {
+  check.only(given, "options", ["clock", ...SETTING_KEYS]);
+  const clock = check.optional(given["clock"], "options.clock", check.callable);
+  return { clock, settings: readSettings(given, "options") };
+}
+
+/** Without a `lock`, the settings are those of all locks. */
+function define(raw: RawLeaseManager, lock: string | undefined, settings: ReturnType<typeof readSettings>): void {
+  const { lease, lockDelay, source, width } = settings;
+  raw.define(lock, lease, lockDelay, source?.kind, source?.from, source?.ahead, width?.bits, width?.atEnd);
+}
+
+function readClock(clock: () => unknown): number {
+  let shown: unknown;
+  try {
+    shown = clock();
+  } catch (error) {
+    throw thrownByCaller(error);
+  }
+  return check.time(shown, "options.clock()");
+}
+
+function leaseOf(lock: string, holder: string, [token, number, manager, grantedAt, expiresAt]: LeaseParts): Api.Lease {
+  return { lock, holder, token, number, manager, grantedAt, expiresAt };
 }
 
 function readLockRequest(given: check.Given) {
@@ -50,6 +84,7 @@ function readAcquireRequest(given: check.Given) {
     lock: check.name(given["lock"], "request.lock"),
     client: check.name(given["client"], "request.client"),
     now: check.optional(given["now"], "request.now", check.time),
+    lease: check.optional(given["lease"], "request.lease", check.time),
     clientClock: check.optional(given["clientClock"], "request.clientClock", check.time),
   };
 }
@@ -62,7 +97,7 @@ function onlyToken(argument: string): Error {
 }
 
 /** Reads a lease, or a request that has only a client's name, and so no token and no number. */
-function readLeaseRequest(given: check.Given) {
+function readLeaseRequest(given: check.Given, method: LeaseMethod) {
   if (given["reason"] !== undefined) {
     throw badArgument("request", {
       zh: "这是一次被拒绝的结果，不是租约：请先检查granted或renewed",
@@ -72,140 +107,142 @@ function readLeaseRequest(given: check.Given) {
 
   const isLease = given["holder"] !== undefined;
   if (!isLease && given["token"] !== undefined) throw onlyToken("request.token");
-  check.only(given, "request", isLease ? LEASE_KEYS : HOLDER_KEYS);
+  const keys = isLease ? LEASE_KEYS : HOLDER_KEYS;
+  check.only(given, "request", method === "renew" ? [...keys, "lease"] : keys);
   return {
     lock: check.name(given["lock"], "request.lock"),
     client: isLease ? check.name(given["holder"], "request.holder") : check.name(given["client"], "request.client"),
     now: check.optional(given["now"], "request.now", check.time),
+    length: check.optional(given["lease"], "request.lease", check.time),
     token: isLease ? check.token(given["token"], "request.token") : undefined,
-    number: isLease ? check.whole(given["number"], "request.number") : undefined,
+    number: isLease ? check.whole(given["number"], "request.number") : 0,
+    manager: isLease ? check.whole(given["manager"], "request.manager") : 0,
   };
 }
 
 /** Renews, releases or checks. Returns the lease, unless it has ended. */
-function askAboutLease(
+function useLease(
   raw: RawLeaseManager,
-  method: "renew" | "release" | "check",
+  method: LeaseMethod,
   request: unknown,
   secondArgument: unknown,
 ): Api.Lease | undefined {
   if (typeof request === "bigint") throw onlyToken("request");
-  const { lock, client, now, token, number } = check.object(
+  const read = (given: check.Given) => readLeaseRequest(given, method);
+  const { lock, client, now, length, token, number, manager } = check.object(
     request,
     "request",
     "acquire({ lock, client })",
-    readLeaseRequest,
+    read,
   );
   // Ignoring a time there would give an answer for the wrong moment.
   if (secondArgument !== undefined) {
     throw badArgument("request", {
-      zh: `${method}只有一个参数。要指定时间，请传{ ...lease, now }`,
-      en: `${method} takes one argument: to name the time, pass { ...lease, now }`,
+      zh: `${method}只有一个参数。要指定时间，请传{ ...lease, now }；要指定续期多久，请传{ ...lease, lease: 5_000 }`,
+      en: `${method} takes one argument: pass { ...lease, now } to name the time, or { ...lease, lease: 5_000 } for a renewal's length`,
     });
   }
 
-  const answer = raw[method](lock, client, now, token, number);
+  const answer = raw.useLease(method, lock, client, now, length, token, number, manager);
   if (answer instanceof Error) throw answer;
-  if (!answer) return undefined;
-  const [heldToken, heldNumber, grantedAt, expiresAt] = answer;
-  return { lock, holder: client, token: heldToken, number: heldNumber, grantedAt, expiresAt };
+  return answer && leaseOf(lock, client, answer);
 }
 
 export function leaseManagerClass(guard: Guard) {
-  const handles = new Handles<"LeaseManager", RawLeaseManager>("LeaseManager", guard);
+  const handles = new Handles<"LeaseManager", RawLeaseManager, RawLockBackup>("LeaseManager", guard);
+  const clocks = new WeakMap<RawLeaseManager, () => unknown>();
+
+  /** Does the work of a method at the time that the manager's clock shows. */
+  function use<Output>(manager: object, method: string, work: (raw: RawLeaseManager) => Output): Output {
+    return handles.use(manager, method, (raw) => {
+      const clock = clocks.get(raw);
+      if (clock) raw.setClock(readClock(clock));
+      return work(raw);
+    });
+  }
 
   class LeaseManager implements Omit<Api.LeaseManager, typeof Symbol.dispose> {
-    constructor(...given: never[]) {
-      check.none(given, "LeaseManager", "define(lock, settings)");
-      handles.attach(this, () => new guard.glue.RawLeaseManager());
+    constructor(options: Api.LeaseManagerOptions = {}) {
+      handles.attach(this, () => {
+        const { clock, settings } = check.object(options, "options", "{ lease: 10_000 }", readOptions);
+        const raw = new guard.glue.RawLeaseManager();
+        define(raw, undefined, settings);
+        if (clock) clocks.set(raw, clock);
+        return raw;
+      });
     }
 
     get now(): number {
-      return handles.use(this, "now", (raw) => raw.now());
+      return use(this, "now", (raw) => raw.now());
     }
 
     get state(): Api.LeaseManagerState {
-      return handles.use(this, "state", (raw) => ({ now: raw.now(), locks: raw.locks() }));
+      return use(this, "state", (raw) => ({ now: raw.now(), locks: raw.locks() }));
     }
 
     define(lock: string, settings: Api.LockSettings): void {
-      handles.use(this, "define", (raw) => {
+      use(this, "define", (raw) => {
         const name = check.name(lock, "lock");
-        const { lease, lockDelay, source, width } = check.object(
-          settings,
-          "settings",
-          "{ lease: 10_000 }",
-          readSettings,
-        );
-        raw.define(name, lease, lockDelay, source?.kind, source?.from, source?.ahead, width?.bits, width?.atEnd);
+        define(raw, name, check.object(settings, "settings", "{ lease: 10_000 }", readLockSettings));
       });
     }
 
     advance(ms: number): void {
-      handles.use(this, "advance", (raw) => raw.advance(check.time(ms, "ms")));
+      use(this, "advance", (raw) => raw.advance(check.time(ms, "ms")));
     }
 
     acquire(request: Api.AcquireRequest): Api.Acquired {
-      return handles.use(this, "acquire", (raw) => {
-        const { lock, client, now, clientClock } = check.object(
+      return use(this, "acquire", (raw) => {
+        const { lock, client, now, lease, clientClock } = check.object(
           request,
           "request",
           "{ lock, client }",
           readAcquireRequest,
         );
-        const answer = raw.acquire(lock, client, now, clientClock);
-        if (Array.isArray(answer)) {
-          const [token, number, grantedAt, expiresAt] = answer;
-          return { granted: true, lock, holder: client, token, number, grantedAt, expiresAt };
-        }
+        const answer = raw.acquire(lock, client, now, lease, clientClock);
+        if (Array.isArray(answer)) return { granted: true, ...leaseOf(lock, client, answer) };
         if (answer instanceof Error) throw answer;
         return { granted: false, ...answer };
       });
     }
 
-    renew(request: Api.LeaseRequest, secondArgument?: undefined): Api.Renewed {
-      const lease = handles.use(this, "renew", (raw) => askAboutLease(raw, "renew", request, secondArgument));
+    renew(request: Api.RenewRequest, secondArgument?: undefined): Api.Renewed {
+      const lease = use(this, "renew", (raw) => useLease(raw, "renew", request, secondArgument));
       return lease ? { renewed: true, ...lease } : { renewed: false, reason: "not-holder" };
     }
 
     release(request: Api.LeaseRequest, secondArgument?: undefined): Api.Released {
-      const lease = handles.use(this, "release", (raw) => askAboutLease(raw, "release", request, secondArgument));
+      const lease = use(this, "release", (raw) => useLease(raw, "release", request, secondArgument));
       return lease ? { released: true, ...lease } : { released: false, reason: "not-holder" };
     }
 
     check(request: Api.LeaseRequest, secondArgument?: undefined): Api.Checked {
-      const lease = handles.use(this, "check", (raw) => askAboutLease(raw, "check", request, secondArgument));
+      const lease = use(this, "check", (raw) => useLease(raw, "check", request, secondArgument));
       return lease ? { holds: true, ...lease } : { holds: false, reason: "not-holder" };
     }
 
     holder(request: Api.LockRequest): Api.Lease | undefined {
-      return handles.use(this, "holder", (raw) => {
+      return use(this, "holder", (raw) => {
         const { lock, now } = check.object(request, "request", "{ lock }", readLockRequest);
-        return raw.holder(lock, now);
-      });
-    }
-
-    expire(request: Api.LockRequest): Api.Lease | undefined {
-      return handles.use(this, "expire", (raw) => {
-        const { lock, now } = check.object(request, "request", "{ lock }", readLockRequest);
-        return raw.expire(lock, now);
+        const answer = raw.holder(lock, now);
+        return answer && leaseOf(lock, ...answer);
       });
     }
 
     nextToken(lock: string): bigint | undefined {
-      return handles.use(this, "nextToken", (raw) => raw.nextToken(check.name(lock, "lock")));
+      return use(this, "nextToken", (raw) => raw.nextToken(check.name(lock, "lock")));
     }
 
     backup(): Api.LockBackup {
-      return handles.use(this, "backup", (raw) => handles.addBackup(raw.backup()));
+      return use(this, "backup", (raw) => handles.addBackup(raw.backup()));
     }
 
     restore(backup: Api.LockBackup): void {
-      handles.use(this, "restore", (raw) => raw.restore(handles.findBackup(backup)));
+      use(this, "restore", (raw) => raw.restore(handles.findBackup(backup)));
     }
 
     skipTokens(lock: string, count: bigint): void {
-      handles.use(this, "skipTokens", (raw) => raw.skipTokens(check.name(lock, "lock"), check.token(count, "count")));
+      use(this, "skipTokens", (raw) => raw.skipTokens(check.name(lock, "lock"), check.token(count, "count")));
     }
 
     free(): void {

@@ -1,6 +1,7 @@
 // The class `FencedStore`. `types/classes.d.ts` describes its calls.
+import { cloneDeep, isEqual } from "es-toolkit";
 import type * as Api from "fencelab/index";
-import type { RawFencedStore, RowParts } from "fencelab/machines";
+import type { RawFencedStore, RawStoreBackup, RowParts } from "fencelab/machines";
 import * as check from "./arguments";
 import { badArgument } from "./errors";
 import type { Guard } from "./guard";
@@ -26,7 +27,7 @@ const RAISE_KEYS = ["row", "token"];
 function checkRead(read: unknown, argument: string) {
   return check.object(read, argument, "store.row()", (given) => ({
     version: check.optional(given["version"], `${argument}.version`, check.whole) ?? 0,
-    value: check.optional(given["value"], `${argument}.value`, check.string),
+    value: check.optional(given["value"], `${argument}.value`, check.rowValue),
   }));
 }
 
@@ -34,7 +35,7 @@ function checkRead(read: unknown, argument: string) {
 function readWrite(given: check.Given) {
   check.only(given, "request", WRITE_KEYS);
   return {
-    value: check.optional(given["value"], "request.value", check.string),
+    value: check.optional(given["value"], "request.value", check.rowValue),
     row: check.optional(given["row"], "request.row", check.name) ?? "",
     token: check.optional(given["token"], "request.token", check.token),
     operation: check.optional(given["operation"], "request.operation", check.whole),
@@ -51,19 +52,23 @@ function readRaise(given: check.Given) {
   };
 }
 
-function checkRows(rows: unknown, argument: string): [row: string, value: string][] {
-  return check.object(rows, argument, '{ price: "100" }', (given) => {
+function checkRows(rows: unknown, argument: string): [row: string, value: unknown][] {
+  return check.object(rows, argument, '{ price: 100 }', (given) => {
     if (given instanceof Map) {
       throw badArgument(argument, {
         zh: `${argument}必须是普通对象，不能是Map：请用Object.fromEntries转换`,
         en: `${argument} must be a plain object, not a Map: convert it with Object.fromEntries`,
       });
     }
-    return Object.keys(given).map((row) => [check.name(row, argument), check.string(given[row], `${argument}.${row}`)]);
+    const rowAndValue = (row: string): [string, unknown] => [
+      check.name(row, argument),
+      check.rowValue(given[row], `${argument}.${row}`),
+    ];
+    return Object.keys(given).map(rowAndValue);
   });
 }
 
-function readStartingRows(given: check.Given): [row: string, value: string][] {
+function readStartingRows(given: check.Given): [row: string, value: unknown][] {
   check.only(given, "options", ["rows"]);
   return check.optional(given["rows"], "options.rows", checkRows) ?? [];
 }
@@ -73,25 +78,33 @@ function readKeepWatermarks(given: check.Given): boolean {
   return check.optional(given["keepWatermarks"], "options.keepWatermarks", check.boolean) ?? false;
 }
 
-function rowOf(value: string | undefined, [watermark, isNull, version, write]: RowParts): Api.Row {
-  return { value, watermark, isNull, version, write };
+function rowOf([value, watermark, version]: RowParts): Api.StoreRow<unknown> {
+  return { value: cloneDeep(value), watermark, version };
 }
 
-function currentRow(raw: RawFencedStore, name: string): Api.Row {
-  return rowOf(raw.value(name), raw.row(name));
+/** Without a `value`, this only checks the request. */
+function send(raw: RawFencedStore, request: ReturnType<typeof readWrite>, value: unknown) {
+  const { row, token, operation, key, read } = request;
+  let readValue = read?.value;
+  if (read) {
+    // Rust compares values by identity, so an equal copy has to become the stored value itself.
+    const [stored] = raw.row(row);
+    if (isEqual(readValue, stored)) readValue = stored;
+  }
+  return raw.write(row, value, token, operation, key, read?.version, readValue);
 }
 
 export function fencedStoreClass(guard: Guard) {
-  const handles = new Handles<"FencedStore", RawFencedStore>("FencedStore", guard);
+  const handles = new Handles<"FencedStore", RawFencedStore, RawStoreBackup>("FencedStore", guard);
 
-  class FencedStore implements Omit<Api.FencedStore, typeof Symbol.dispose> {
-    constructor(policy: Api.Policy, options: Api.StoreOptions = {}) {
+  class FencedStore implements Omit<Api.FencedStore<unknown>, typeof Symbol.dispose> {
+    constructor(policy: Api.Policy, options: Api.StoreOptions<unknown> = {}) {
       handles.attach(this, () => {
         const checked = check.oneOf(policy, "policy", POLICIES);
         const rows = check.object(options, "options", "{ rows }", readStartingRows);
-        const raw = new guard.glue.RawFencedStore(checked);
-        for (const [row, value] of rows) raw.insert(row, value);
-        return raw;
+        const names = rows.map(([name]) => name);
+        const values = rows.map(([, value]) => value);
+        return new guard.glue.RawFencedStore(checked, names, values);
       });
     }
 
@@ -99,64 +112,47 @@ export function fencedStoreClass(guard: Guard) {
       return handles.use(this, "policy", (raw) => raw.policy());
     }
 
-    get state(): Api.FencedStoreState {
-      return handles.use(this, "state", (raw) => ({
-        policy: raw.policy(),
-        rows: raw.rows().map((name) => {
-          const { value, watermark, version } = currentRow(raw, name);
-          return { name, value, watermark, version };
-        }),
-        keys: raw.keys(),
-      }));
+    get state(): Api.FencedStoreState<unknown> {
+      return handles.use(this, "state", (raw) => {
+        const { rows, recorded }: Api.FencedStoreState<unknown> = cloneDeep(raw.contents());
+        return { policy: raw.policy(), rows, keys: recorded.map(({ key }) => key), recorded };
+      });
     }
 
-    write(request: Api.StoreWrite): Api.Written {
+    write(request: Api.StoreWrite<unknown>): Api.Written<unknown> {
       return handles.use(this, "write", (raw) => {
-        const { value, row, token, operation, key, read } = check.object(
-          request,
-          "request",
-          "{ row, token, value }",
-          readWrite,
-        );
-        const text = check.string(value, "request.value");
-        const answer = raw.write(row, text, token, operation, key, read?.version, read?.value);
-        if (Array.isArray(answer)) return { accepted: true, row: rowOf(text, answer), replayed: false };
-        if (typeof answer !== "string") return { accepted: false, ...answer };
+        const write = check.object(request, "request", "{ row, token, value }", readWrite);
+        const answer = send(raw, write, write.value ?? check.rowValue(write.value, "request.value"));
+        if (Array.isArray(answer)) return { accepted: true, row: rowOf(answer), replayed: false };
+        if (answer !== true) return { accepted: false, ...answer };
 
         // Only a write with a recorded key is replayed.
-        const recorded = raw.recorded(key as string) as string;
-        return { accepted: true, row: currentRow(raw, answer), replayed: true, recorded };
+        const recorded: unknown = cloneDeep(raw.recorded(write.key as string));
+        return { accepted: true, row: rowOf(raw.row(write.row)), replayed: true, recorded };
       });
     }
 
-    check(request: Api.StoreCheck): Api.WouldAccept {
+    check(request: Api.StoreCheck<unknown>): Api.WouldAccept {
       return handles.use(this, "check", (raw) => {
-        const { row, token, operation, key, read } = check.object(
-          request,
-          "request",
-          "{ row, token, value }",
-          readWrite,
-        );
-        const refusal = raw.check(row, token, operation, key, read?.version, read?.value);
-        return refusal ? { accepted: false, ...refusal } : { accepted: true };
+        const answer = send(raw, check.object(request, "request", "{ row, token, value }", readWrite), undefined);
+        return answer === true ? { accepted: true } : { accepted: false, ...(answer as Api.StoreRefusal) };
       });
     }
 
-    raise(request: Api.StoreRaise): Api.Raised {
+    raise(request: Api.StoreRaise): Api.Raised<unknown> {
       return handles.use(this, "raise", (raw) => {
         const { row, token } = check.object(request, "request", "{ row, token }", readRaise);
         const answer = raw.raise(row, token);
-        if (Array.isArray(answer)) return { accepted: true, row: rowOf(raw.value(row), answer) };
-        return { accepted: false, ...answer };
+        return Array.isArray(answer) ? { accepted: true, row: rowOf(answer) } : { accepted: false, ...answer };
       });
     }
 
-    row(name?: string): Api.Row {
-      return handles.use(this, "row", (raw) => currentRow(raw, check.optional(name, "name", check.name) ?? ""));
+    row(name?: string): Api.StoreRow<unknown> {
+      return handles.use(this, "row", (raw) => rowOf(raw.row(check.optional(name, "name", check.name) ?? "")));
     }
 
-    recorded(key: string): string | undefined {
-      return handles.use(this, "recorded", (raw) => raw.recorded(check.name(key, "key")));
+    recorded(key: string): unknown {
+      return handles.use(this, "recorded", (raw) => cloneDeep(raw.recorded(check.name(key, "key"))));
     }
 
     backup(): Api.StoreBackup {

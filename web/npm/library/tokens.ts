@@ -2,6 +2,7 @@
 import type * as Api from "fencelab/index";
 import type { RawTokenGenerator } from "fencelab/machines";
 import * as check from "./arguments";
+import { badArgument } from "./errors";
 import type { Guard } from "./guard";
 import { Handles } from "./handles";
 import { machineClass } from "./machine";
@@ -31,7 +32,7 @@ export function checkWidth(width: unknown, argument: string): Api.TokenWidth {
   return check.object(width, argument, '{ bits: 8, atEnd: "wrap" }', (given) => {
     check.only(given, argument, ["bits", "atEnd"]);
     return {
-      bits: check.whole(given["bits"], `${argument}.bits`, 1, 63),
+      bits: check.whole(given["bits"], `${argument}.bits`),
       atEnd: check.oneOf(given["atEnd"], `${argument}.atEnd`, ENDINGS),
     };
   });
@@ -42,7 +43,13 @@ export function tokenGeneratorClass(guard: Guard) {
 
   class TokenGenerator implements Omit<Api.TokenGenerator, typeof Symbol.dispose> {
     constructor(...given: never[]) {
-      check.none(given, "TokenGenerator", "setSource(lock, source)");
+      // Settings here would go unnoticed.
+      if (given.length > 0) {
+        throw badArgument("arguments", {
+          zh: "new TokenGenerator()没有参数：请用setSource(lock, source)设置每一把锁",
+          en: "new TokenGenerator() takes no arguments: set up each lock with setSource(lock, source)",
+        });
+      }
       handles.attach(this, () => new guard.glue.RawTokenGenerator());
     }
 

@@ -3,31 +3,33 @@
 /**
  * The lock service: grants one lease at a time for each lock. It lives in memory, and is for teaching and for tests.
  *
- * Its time is virtual, starts at 0, and never goes backward. Time passes when you call `advance`, or name a later `now`.
+ * Its time is in milliseconds, and never goes backward. Time passes when you call `advance`, when a request names a later
+ * `now`, or with the `clock` that you give it.
  */
 export class LeaseManager {
   /** Creates a lock service without locks. */
-  constructor();
-  /** The virtual time, in milliseconds. */
+  constructor(options?: LeaseManagerOptions);
+  /** The time: what the clock shows, plus all that the service has been advanced by. Without a clock, it starts at 0. */
   get now(): number;
-  /** A copy of the time, and of each lock with its valid lease and its next token. */
+  /** A copy of the time, and of each lock with its valid lease and its next token. Managers with equal states are equal. */
   get state(): LeaseManagerState;
-  /** Adds a lock, or changes its settings. The lock's lease and its counter go on. */
+  /** Adds a lock with settings of its own, or changes those that you name. The lock's lease and its counter go on. */
   define(lock: string, settings: LockSettings): void;
-  /** Lets virtual time pass. Leases expire, and nobody tells their holders. */
+  /**
+   * Lets time pass. Leases expire, and nobody tells their holders. A service with a clock stays that far ahead of it, so
+   * this expires a lease without firing a timer, as a pause does.
+   */
   advance(ms: number): void;
   /** Grants the lock and mints its token, in one step. */
   acquire(request: AcquireRequest): Acquired;
-  /** Extends a valid lease to its full length from now on. The token stays the same. */
-  renew(lease: LeaseRequest): Renewed;
+  /** Extends a valid lease from now on, by the length that it named last, or else the lock's. The token stays the same. */
+  renew(lease: RenewRequest): Renewed;
   /** Ends a lease early. If that lease has already ended, a later one stays valid, even one of the same client. */
   release(lease: LeaseRequest): Released;
   /** Checks whether a lease is still valid. The answer is true at that moment only. */
   check(lease: LeaseRequest): Checked;
   /** The valid lease. A lease of 10 000 ms granted at 0 is valid at 9 999, and expired at 10 000. */
   holder(request: LockRequest): Lease | undefined;
-  /** Ends the lease if its time is up, and returns it. Calling this is optional: an expired lease is never valid. */
-  expire(request: LockRequest): Lease | undefined;
   /** The token of the lock's next grant. `undefined` if the counter has run out, and for UUIDs and clients' clocks. */
   nextToken(lock: string): bigint | undefined;
   /** Copies the leases and counters of all locks. */
@@ -82,8 +84,11 @@ export class TokenGenerator {
  *
  * With `greater` and `greater-or-equal`, the tokens that a row accepts never go backward. That doesn't mean that only the
  * current holder can write: until the store has *seen* `42n`, it accepts `41n`. `raise` closes that gap.
+ *
+ * A row holds any value but `undefined`. The store keeps a copy, and hands out copies. Name the type as in
+ * `new FencedStore<Account>(…)`, unless it's `string` or the starting rows show it.
  */
-export class FencedStore {
+export class FencedStore<Value = string> {
   /**
    * Creates a store. The policy says what it compares before it writes:
    *
@@ -97,14 +102,14 @@ export class FencedStore {
    * - `version`, `content`: the row's version or value is still the one that the client read.
    * - `absent`: the row has no value yet.
    */
-  constructor(policy: Policy, options?: StoreOptions);
+  constructor(policy: Policy, options?: StoreOptions<Value>);
   get policy(): Policy;
-  /** A copy of the policy, the rows and the idempotency keys. */
-  get state(): FencedStoreState;
+  /** A copy of the policy, the rows and the idempotency keys. Stores with equal states are equal. */
+  get state(): FencedStoreState<Value>;
   /** Checks the token and writes. A rejected write changes nothing. */
-  write(request: StoreWrite): Written;
+  write(request: StoreWrite<Value>): Written<Value>;
   /** Checks whether this write would be accepted now. Nothing changes. */
-  check(request: StoreCheck): WouldAccept;
+  check(request: StoreCheck<Value>): WouldAccept;
   /**
    * Tells the store a token without writing anything, so that it rejects older ones from now on. With the policy `holder`,
    * this is how a new holder is announced.
@@ -112,14 +117,14 @@ export class FencedStore {
    * With `greater`, a raise uses the token up, and your own write is then rejected. To raise and then write, choose
    * `keyed` or `operation`.
    */
-  raise(request: StoreRaise): Raised;
+  raise(request: StoreRaise): Raised<Value>;
   /** The current state of a row. A row that was never touched is empty. */
-  row(name?: string): Row;
+  row(name?: string): StoreRow<Value>;
   /**
    * The value that was written with an idempotency key. A retry can look here before it decides anything, such as that
    * the balance is too low.
    */
-  recorded(key: string): string | undefined;
+  recorded(key: string): Value | undefined;
   /** Copies all values, watermarks and idempotency keys. */
   backup(): StoreBackup;
   /**
@@ -130,6 +135,37 @@ export class FencedStore {
   /** Gives this object's memory back now, without waiting for the garbage collector. */
   free(): void;
   [Symbol.dispose](): void;
+}
+
+/** How a lock service starts. With a `lease`, any name is a lock. The settings are those of each lock that has no others. */
+export interface LeaseManagerOptions extends LockSettings {
+  /** A clock for the service to follow, in milliseconds, such as `() => Date.now()` under fake timers. It may start anywhere. */
+  clock?: (() => number) | undefined;
+}
+
+/** A lock that a client holds for a limited time. Pass it to `renew`, `release` and `check`. */
+export interface Lease {
+  lock: string;
+  /** The client that got the lock. */
+  holder: string;
+  /** The fencing token, which the client sends with every write. Renewals keep it. */
+  token: bigint;
+  /** The position of this grant among its manager's grants, from 1. */
+  number: number;
+  /** Which manager made the grant. Each manager in a process has its own number. */
+  manager: number;
+  grantedAt: number;
+  /** The first moment at which the lease is no longer valid, or `Infinity`. */
+  expiresAt: number;
+}
+
+/** A row: its value, and the watermark that guards it. */
+export interface StoreRow<Value = string> {
+  value: Value | undefined;
+  /** The highest token that the row has seen. With the policy `holder`, the one that was announced last. */
+  watermark: bigint | undefined;
+  /** How often the row has been written. */
+  version: number;
 }
 
 /** A lock service at one moment. The locks are sorted by name. */
@@ -144,18 +180,20 @@ export interface TokenGeneratorState {
 }
 
 /** A store at one moment. */
-export interface FencedStoreState {
+export interface FencedStoreState<Value = string> {
   policy: Policy;
-  /** The rows that have a value or a watermark, sorted by name. */
-  rows: ({ name: string } & Pick<Row, "value" | "watermark" | "version">)[];
+  /** The rows that have a value or a watermark, sorted by name. With the policy `operation`, each has its latest one. */
+  rows: ({ name: string; operation?: number } & StoreRow<Value>)[];
   /** The idempotency keys that are recorded, sorted. */
   keys: string[];
+  /** The first write with each of those keys. */
+  recorded: { key: string; row: string; value: Value }[];
 }
 
 /** How a store starts. */
-export interface StoreOptions {
+export interface StoreOptions<Value = string> {
   /** The rows that have a value from the start, by name. They have no watermark yet. */
-  rows?: Record<string, string> | undefined;
+  rows?: Record<string, Value> | undefined;
 }
 
 /**
@@ -190,15 +228,15 @@ export interface TokenWidth {
   atEnd: "refuse" | "wrap" | "epoch";
 }
 
-/** Settings of a lock. */
+/** Settings of a lock. Those that you leave out stay as they were. */
 export interface LockSettings {
-  /** Length of a lease, in milliseconds. */
-  lease: number;
-  /** Without a source, a new lock has its own counter from `1n`, and a defined lock keeps its source. */
+  /** How long a lease lasts unless its request names a length: whole milliseconds from 1 to 45 days, or `Infinity`. */
+  lease?: number | undefined;
+  /** By default, a lock has its own counter from `1n`. */
   tokens?: TokenSource | undefined;
-  /** How long nobody is granted the lock after a lease has expired, in milliseconds. */
+  /** How long nobody is granted the lock after a lease has expired: whole milliseconds up to 24 hours. */
   lockDelay?: number | undefined;
-  /** Without a width, tokens have 64 bits. */
+  /** By default, tokens have 64 bits. */
   width?: TokenWidth | undefined;
 }
 
@@ -222,8 +260,8 @@ export interface RestoreOptions {
 export interface LockRequest {
   lock: string;
   /**
-   * The time of the question, if it's later than the lock service's: whole milliseconds up to 86 400 000, one day. Every
-   * lease ends by then, so at that last moment the lock is granted to everybody. An earlier time is an error.
+   * The time of the call, if it's later than the lock service's. An earlier time is an error. `acquire`, `renew` and
+   * `release` move the service's time there, while `holder` and `check` change nothing.
    */
   now?: number | undefined;
 }
@@ -239,8 +277,13 @@ export interface HolderRequest extends LockRequest {
  */
 export type LeaseRequest = (Lease & Pick<LockRequest, "now">) | HolderRequest;
 
+/** What `renew` is asked. With `lease`, the lease ends that many milliseconds from now. */
+export type RenewRequest = LeaseRequest & { lease?: number | undefined };
+
 /** What `acquire` is asked. */
 export interface AcquireRequest extends HolderRequest {
+  /** How long this lease lasts, in milliseconds, or `Infinity`. With it, the lock needs no `define`. */
+  lease?: number | undefined;
   /** What the client's own clock shows, if it is not `now`; only `client-time` looks at it. */
   clientClock?: number | undefined;
 }
@@ -258,23 +301,23 @@ export type Released = ({ released: true } & Lease) | { released: false; reason:
 export type Checked = ({ holds: true } & Lease) | { holds: false; reason: "not-holder" };
 
 /** A question to a store. */
-export interface StoreCheck {
+export interface StoreCheck<Value = string> {
   /** Which row. A store that has named rows refuses a request without one, with the reason `no-row`. */
   row?: string | undefined;
   /** The fencing token; absent if the client sends none. */
   token?: bigint | undefined;
   /** The number of the operation under this token, for the policy `operation`. The first is 1, which is the default. */
   operation?: number | undefined;
-  /** The idempotency key, for the policies `keyed` and `key-once`. */
+  /** The idempotency key, for the policies `keyed` and `key-once`. For another row, the store refuses it as `key-reused`. */
   key?: string | undefined;
   /** The precondition for the policies `version` and `content`: a row as it was read. Without one, they accept every write. */
-  read?: { version?: number | undefined; value?: string | undefined } | undefined;
-  value?: string | undefined;
+  read?: { version?: number | undefined; value?: Value | undefined } | undefined;
+  value?: Value | undefined;
 }
 
 /** A write. */
-export interface StoreWrite extends StoreCheck {
-  value: string;
+export interface StoreWrite<Value = string> extends StoreCheck<Value> {
+  value: Value;
 }
 
 /** A token that a store is told of. */
@@ -288,22 +331,19 @@ export interface StoreRaise {
 export type Refused = { accepted: false } & StoreRefusal;
 
 /** The answer to `write`, with the row as it is afterwards. */
-export type Written =
+export type Written<Value = string> =
   | {
       accepted: true;
-      row: Row;
-      /**
-       * The key is known, so nothing has changed, not even the watermark. `row` is then the row of the key's first write,
-       * as it is now.
-       */
+      row: StoreRow<Value>;
+      /** The key is known, so nothing has changed, not even the watermark. */
       replayed: boolean;
       /** Only in a replay: the value of the key's first write. `recorded ?? value` is a write's result either way. */
-      recorded?: string;
+      recorded?: Value;
     }
   | Refused;
 
 /** The answer to `raise`, with the row as it is afterwards. */
-export type Raised = { accepted: true; row: Row } | Refused;
+export type Raised<Value = string> = { accepted: true; row: StoreRow<Value> } | Refused;
 
 /** The answer to `check`. */
 export type WouldAccept = { accepted: true } | Refused;

@@ -1,55 +1,28 @@
-//! `LeaseManager` for JavaScript: which client holds which lock, and until when.
+//! `LeaseManager` for JavaScript: wraps a `LockService`.
 
 use super::{
-    reply, tokens,
-    unreleased::{Caller, Unreleased},
+    convert::{self, duration, ms, wrong, wrong_in},
+    tokens,
 };
-use crate::{
-    error::{Outcome, bad_argument},
-    plain::plain,
-};
-use fencelab::{
-    ids::LockId,
-    lease::{AcquireRequest, Denied, Grant, LockSettings},
-    named::{GrantIdentity, NamedLeases},
-    say,
-    time::Ms,
-    token::Token,
-};
+use crate::{error::Outcome, plain::plain};
+use core::time::Duration;
+use fencelab::{Lease, LockBackup, LockError, LockOptions, LockRequest, LockService, Token};
 use serde::Serialize;
+use std::sync::{Arc, Mutex};
 use wasm_bindgen::prelude::*;
-
-/// A lock that a client holds for a limited time. Pass it to `renew`, `release` and `check`.
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Lease<'a> {
-    /// The name of the lock.
-    lock: &'a str,
-    /// The client that got the lock.
-    holder: &'a str,
-    /// The fencing token, which the client sends with every write. Renewals keep it.
-    token: Token,
-    /// The position of this grant among all grants of all locks, from 1.
-    number: u32,
-    /// When the lock was granted.
-    granted_at: Ms,
-    /// The first moment at which the lease is no longer valid.
-    expires_at: Ms,
-}
 
 /// Why `acquire` was denied.
 #[derive(Serialize)]
 #[serde(tag = "reason", rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub enum LockRefusal<'a> {
+pub enum LockRefusal {
     Held {
         /// The holder, which may be the client that asks.
-        by: &'a str,
+        by: String,
     },
     LockDelay {
         /// When the delay after an expired lease ends.
-        until: Ms,
+        until: f64,
     },
     NoTokenLeft,
 }
@@ -58,307 +31,219 @@ pub enum LockRefusal<'a> {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LockState<'a> {
-    name: &'a str,
-    /// The length of a lease, in milliseconds.
-    lease: Ms,
+pub struct LockState {
+    name: String,
+    /// How long a lease lasts unless its request names a length, in milliseconds.
+    lease: Option<f64>,
     /// The client whose lease is valid.
-    holder: Option<&'a str>,
+    holder: Option<String>,
     /// The token of the valid lease.
     token: Option<Token>,
     /// When the valid lease expires.
-    expires_at: Option<Ms>,
+    expires_at: Option<f64>,
+    /// Only during a lock delay: when it ends.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    delayed_until: Option<f64>,
     /// The token of the next grant, if the lock has a counter that hasn't run out.
     next_token: Option<Token>,
 }
 
-/// The state of a `LeaseManager`. A clone serves as a backup.
 #[cfg_attr(feature = "package", wasm_bindgen(skip_typescript))]
 #[cfg_attr(not(feature = "package"), wasm_bindgen)]
-#[derive(Clone, Default)]
+pub struct RawLockBackup(LockBackup);
+
+#[cfg_attr(feature = "package", wasm_bindgen(skip_typescript))]
+#[cfg_attr(not(feature = "package"), wasm_bindgen)]
 pub struct RawLeaseManager {
-    leases: NamedLeases,
-    unreleased: Unreleased,
-    /// The latest time that any call has named.
-    now: Ms,
+    service: LockService,
+    /// What the caller's clock showed last. The class reads that clock, so that its code never runs inside a call.
+    reading: Arc<Mutex<Duration>>,
 }
 
 #[wasm_bindgen]
 impl RawLeaseManager {
     #[wasm_bindgen(constructor)]
     pub fn new() -> Self {
-        Self::default()
+        let reading = Arc::new(Mutex::new(Duration::ZERO));
+        let shown = Arc::clone(&reading);
+        let service = LockService::default().with_clock(move || *shown.lock().unwrap_throw());
+        Self { service, reading }
     }
 
-    /// Without a `kind` of token source, a defined lock keeps its source.
+    #[wasm_bindgen(js_name = setClock)]
+    pub fn set_clock(&self, ms: f64) {
+        *self.reading.lock().unwrap_throw() = duration(ms);
+    }
+
+    /// Without a `lock`, these are the options of all locks.
     #[expect(clippy::too_many_arguments, reason = "the class passes each setting by itself")]
     pub fn define(
-        &mut self,
-        lock: &str,
-        lease: u32,
-        lock_delay: u32,
+        &self,
+        lock: Option<String>,
+        lease: Option<f64>,
+        lock_delay: Option<f64>,
         kind: Option<String>,
         first: Option<u64>,
         ahead: Option<u32>,
         bits: Option<u32>,
         at_end: Option<String>,
-    ) {
-        let before = self.leases.lock(lock).and_then(|lock| self.leases.machine.settings(lock));
-        let source = match kind {
-            Some(kind) => tokens::source(&kind, first, ahead),
-            None => before.map(|settings| settings.tokens).unwrap_or_default(),
-        };
-        let settings = LockSettings {
-            lock_delay: Ms(lock_delay),
+    ) -> Outcome<()> {
+        let options = LockOptions {
+            lease: lease.map(duration),
+            lock_delay: lock_delay.map(duration),
+            tokens: kind.map(|kind| tokens::source(&kind, first, ahead)),
             width: bits.zip(at_end).map(|(bits, at_end)| tokens::width(bits, &at_end)),
-            ..LockSettings::new(Ms(lease), source)
         };
-        self.leases.define(lock, settings);
+        let Some(lock) = lock else {
+            let service = self.service.clone().with_options(options);
+            return service.map(drop).map_err(|error| wrong_in("options", &error));
+        };
+        self.service.define(&lock, options).map_err(|error| wrong_in("settings", &error))
     }
 
-    pub fn now(&self) -> u32 {
-        self.now.0
+    pub fn now(&self) -> f64 {
+        ms(self.service.now())
     }
 
-    pub fn advance(&mut self, ms: u32) -> Outcome<()> {
-        let left = Ms::MAX.minus(self.now).0;
-        if ms > left {
-            return Err(bad_argument("ms", &|lang| {
-                say!(lang,
-                    zh: "虚拟时间最长一天：ms最多是{left}，不能是{ms}",
-                    en: "virtual time ends after one day: ms must be at most {left}, not {ms}")
-            }));
-        }
-        self.now = self.now.plus(Ms(ms));
-        Ok(())
+    pub fn advance(&self, ms: f64) -> Outcome<()> {
+        self.service.advance(duration(ms)).map_err(|error| match error {
+            LockError::TimeLimit => wrong("ms", &error),
+            _ => wrong("options.clock", &error),
+        })
     }
 
-    /// This call and the next three return their errors, because wasm-bindgen's way of throwing slows every call down.
-    #[wasm_bindgen(unchecked_return_type = "GrantParts | LockRefusal | Error")]
+    /// This call and the next return their errors, because wasm-bindgen's way of throwing slows every call down.
+    #[wasm_bindgen(unchecked_return_type = "LeaseParts | LockRefusal | Error")]
     pub fn acquire(
-        &mut self,
-        lock: String,
-        client: String,
-        now: Option<u32>,
-        client_clock: Option<u32>,
+        &self,
+        lock: &str,
+        client: &str,
+        now: Option<f64>,
+        lease: Option<f64>,
+        client_clock: Option<f64>,
     ) -> JsValue {
-        self.try_acquire(Caller { lock, client }, now, client_clock).unwrap_or_else(JsValue::from)
+        let lease = lease.map(duration);
+        let request = LockRequest { lock, client, lease, client_clock: client_clock.map(duration) };
+        let answer = self.at(now).and_then(|service| match service.request(request) {
+            Ok(lease) => Ok(convert::lease(&lease)),
+            Err(LockError::Held { by }) => plain(&LockRefusal::Held { by }),
+            Err(LockError::LockDelay { until }) => {
+                plain(&LockRefusal::LockDelay { until: ms(until) })
+            }
+            Err(LockError::NoTokenLeft) => plain(&LockRefusal::NoTokenLeft),
+            Err(error) => Err(wrong_in("request", &error)),
+        });
+        answer.unwrap_or_else(JsValue::from)
     }
 
-    /// In this call and the next two, `token` and `number` are those of the caller's lease, if it has passed one.
-    #[wasm_bindgen(unchecked_return_type = "GrantParts | undefined | Error")]
-    pub fn renew(
-        &mut self,
+    /// Renews, releases or checks. Without a `token`, the caller has passed only its name.
+    #[expect(clippy::too_many_arguments, reason = "the class passes each property by itself")]
+    #[wasm_bindgen(js_name = useLease, unchecked_return_type = "LeaseParts | undefined | Error")]
+    pub fn use_lease(
+        &self,
+        #[wasm_bindgen(unchecked_param_type = r#""renew" | "release" | "check""#)] method: &str,
         lock: String,
-        client: String,
-        now: Option<u32>,
+        holder: String,
+        now: Option<f64>,
+        length: Option<f64>,
         token: Option<u64>,
-        number: Option<u32>,
+        number: u32,
+        manager: u32,
     ) -> JsValue {
-        let held = self.held(&Caller { lock, client }, now, token.zip(number));
-        answer(held, |lock, grant| self.leases.machine.renew(self.now, grant.holder, lock))
-    }
-
-    #[wasm_bindgen(unchecked_return_type = "GrantParts | undefined | Error")]
-    pub fn release(
-        &mut self,
-        lock: String,
-        client: String,
-        now: Option<u32>,
-        token: Option<u64>,
-        number: Option<u32>,
-    ) -> JsValue {
-        let caller = Caller { lock, client };
-        let held = self.held(&caller, now, token.zip(number));
-        if held.is_ok() {
-            self.unreleased.remove(&caller, number);
+        let service = match self.at(now) {
+            Ok(service) => service,
+            Err(error) => return error.into(),
+        };
+        let lease = match token {
+            // The service knows a lease's times itself.
+            Some(token) => Ok(Lease {
+                lock,
+                holder,
+                token: Token(token),
+                granted_at: Duration::ZERO,
+                expires_at: Duration::ZERO,
+                number,
+                service: manager,
+            }),
+            None => service.lease_of(&lock, &holder),
+        };
+        // A request that acts has its time, even if its client has no lease to act on.
+        if lease == Err(LockError::NotHolder)
+            && method != "check"
+            && let Err(error) = service.advance(Duration::ZERO)
+        {
+            return wrong_in("request", &error).into();
         }
-        answer(held, |lock, grant| self.leases.machine.release(self.now, grant.holder, lock))
+        match lease.and_then(|lease| call(&service, method, &lease, length.map(duration))) {
+            Ok(lease) => convert::lease(&lease),
+            Err(LockError::NotHolder) => JsValue::UNDEFINED,
+            Err(error) => wrong_in("request", &error).into(),
+        }
     }
 
-    #[wasm_bindgen(unchecked_return_type = "GrantParts | undefined | Error")]
-    pub fn check(
-        &mut self,
-        lock: String,
-        client: String,
-        now: Option<u32>,
-        token: Option<u64>,
-        number: Option<u32>,
-    ) -> JsValue {
-        let held = self.held(&Caller { lock, client }, now, token.zip(number));
-        answer(held, |_, grant| Ok(grant))
-    }
-
-    #[wasm_bindgen(unchecked_return_type = "Lease | undefined")]
-    pub fn holder(&mut self, lock: &str, now: Option<u32>) -> Outcome {
-        let lock_id = self.defined(lock, "request.lock")?;
-        self.now = self.time_of(now)?;
-        let valid = self.leases.machine.holder(self.now, lock_id);
-        plain(&valid.map(|grant| self.lease(lock, grant)))
-    }
-
-    #[wasm_bindgen(unchecked_return_type = "Lease | undefined")]
-    pub fn expire(&mut self, lock: &str, now: Option<u32>) -> Outcome {
-        let lock_id = self.defined(lock, "request.lock")?;
-        self.now = self.time_of(now)?;
-        let ended = self.leases.machine.expire(self.now, lock_id);
-        plain(&ended.map(|grant| self.lease(lock, grant)))
+    #[wasm_bindgen(unchecked_return_type = "[holder: string, LeaseParts] | undefined")]
+    pub fn holder(&self, lock: &str, now: Option<f64>) -> Outcome {
+        let Some(lease) = self.at(now)?.holder(lock) else { return Ok(JsValue::UNDEFINED) };
+        Ok(js_sys::Array::of2(&lease.holder.as_str().into(), &convert::lease(&lease)).into())
     }
 
     #[wasm_bindgen(js_name = nextToken)]
-    pub fn next_token(&self, lock: &str) -> Outcome<Option<u64>> {
-        let lock = self.defined(lock, "lock")?;
-        Ok(self.leases.machine.next_token(lock).map(|token| token.0))
+    pub fn next_token(&self, lock: &str) -> Option<u64> {
+        self.service.next_token(lock).map(|token| token.0)
     }
 
     #[wasm_bindgen(unchecked_return_type = "LockState[]")]
     pub fn locks(&self) -> Outcome {
-        let mut locks = Vec::new();
-        for (name, lock, settings) in self.leases.locks() {
-            let valid = self.leases.machine.holder(self.now, lock);
-            locks.push(LockState {
-                name,
-                lease: settings.lease,
-                holder: valid.map(|grant| self.leases.client_name(grant.holder)),
-                token: valid.and_then(|grant| grant.token),
-                expires_at: valid.map(|grant| grant.expires_at),
-                next_token: self.leases.machine.next_token(lock),
-            });
-        }
-        plain(&locks)
+        let in_ms = |lock: fencelab::LockState| LockState {
+            name: lock.name,
+            lease: lock.lease.map(ms),
+            holder: lock.holder,
+            token: lock.token,
+            expires_at: lock.expires_at.map(ms),
+            delayed_until: lock.delayed_until.map(ms),
+            next_token: lock.next_token,
+        };
+        plain(&self.service.state().into_iter().map(in_ms).collect::<Vec<_>>())
     }
 
-    pub fn backup(&self) -> Self {
-        self.clone()
+    pub fn backup(&self) -> RawLockBackup {
+        RawLockBackup(self.service.backup())
     }
 
-    pub fn restore(&mut self, backup: &RawLeaseManager) {
-        self.leases.restore(&backup.leases);
-        self.unreleased.add_from(&backup.unreleased);
-        self.now = self.now.max(backup.now);
+    pub fn restore(&self, backup: &RawLockBackup) {
+        self.service.restore(&backup.0);
     }
 
     #[wasm_bindgen(js_name = skipTokens)]
-    pub fn skip_tokens(&mut self, lock: &str, count: u64) -> Outcome<()> {
-        let lock = self.defined(lock, "lock")?;
-        self.leases.machine.skip_tokens(lock, count);
-        Ok(())
-    }
-}
-
-/// Acts on the grant that the caller holds, if it holds one, and returns the result for JavaScript.
-fn answer(
-    held: Outcome<Option<(LockId, Grant)>>,
-    act: impl FnOnce(LockId, Grant) -> Result<Grant, Denied>,
-) -> JsValue {
-    match held {
-        Ok(Some((lock, grant))) => act(lock, grant).map(reply::grant).unwrap_or_default(),
-        Ok(None) => JsValue::UNDEFINED,
-        Err(error) => error.into(),
+    pub fn skip_tokens(&self, lock: &str, count: u64) -> Outcome<()> {
+        self.service.skip_tokens(lock, count).map_err(|error| wrong("lock", &error))
     }
 }
 
 impl RawLeaseManager {
-    fn try_acquire(
-        &mut self,
-        caller: Caller,
-        now: Option<u32>,
-        client_clock: Option<u32>,
-    ) -> Outcome {
-        let lock = self.defined(&caller.lock, "request.lock")?;
-        self.now = self.time_of(now)?;
-        let request = AcquireRequest {
-            now: self.now,
-            client: self.leases.client(&caller.client),
-            lock,
-            client_clock: client_clock.map_or(self.now, Ms),
-        };
-        match self.leases.machine.acquire(request) {
-            Ok(grant) => {
-                self.unreleased.add(caller, grant.number);
-                Ok(reply::grant(grant))
-            }
-            Err(denied) => plain(&self.refusal(denied)),
+    /// The service, at the time that a request has named.
+    fn at(&self, now: Option<f64>) -> Outcome<LockService> {
+        let Some(now) = now else { return Ok(self.service.clone()) };
+        self.service.at(duration(now)).map_err(|error| wrong("request.now", &error))
+    }
+}
+
+/// Returns the lease as it is after a renewal, or as it was before a release.
+fn call(
+    service: &LockService,
+    method: &str,
+    lease: &Lease,
+    length: Option<Duration>,
+) -> Result<Lease, LockError> {
+    match (method, length) {
+        ("renew", Some(length)) => service.renew_for(lease, length),
+        ("renew", None) => service.renew(lease),
+        ("release", _) => {
+            let valid = service.check(lease);
+            service.release(lease)?;
+            valid
         }
-    }
-
-    fn defined(&self, lock: &str, argument: &str) -> Outcome<LockId> {
-        self.leases.lock(lock).ok_or_else(|| {
-            bad_argument(argument, &|lang| {
-                say!(lang,
-                    zh: "没有叫“{lock}”的锁：请先用define定义",
-                    en: "there is no lock \"{lock}\": define it first")
-            })
-        })
-    }
-
-    /// The time of a request. An earlier time than the last one would revive an expired lease.
-    fn time_of(&self, requested: Option<u32>) -> Outcome<Ms> {
-        let latest = self.now.0;
-        let now = requested.unwrap_or(latest);
-        if now < latest {
-            return Err(bad_argument("request.now", &|lang| {
-                say!(lang,
-                    zh: "时间不能倒流：request.now是{now}，而锁服务的时间已经是{latest}。可以省略now，改用advance(ms)",
-                    en: "time can't go backward: request.now is {now}, but the time is already {latest}. You can leave now out, and call advance(ms)")
-            }));
-        }
-        Ok(Ms(now))
-    }
-
-    /// Moves the time on, and finds the valid grant that the caller means. `lease` is a token and a grant's number.
-    fn held(
-        &mut self,
-        caller: &Caller,
-        now: Option<u32>,
-        lease: Option<(u64, u32)>,
-    ) -> Outcome<Option<(LockId, Grant)>> {
-        let lock = self.defined(&caller.lock, "request.lock")?;
-        let now = self.time_of(now)?;
-        let grant = match lease {
-            Some((token, number)) => {
-                let identity =
-                    GrantIdentity { holder: &caller.client, token: Token(token), number };
-                self.leases.valid_grant(now, lock, identity)
-            }
-            None => self.held_by_name(caller, now, lock)?,
-        };
-        self.now = now;
-        Ok(grant.map(|grant| (lock, grant)))
-    }
-
-    fn held_by_name(&mut self, caller: &Caller, now: Ms, lock: LockId) -> Outcome<Option<Grant>> {
-        let client = self.leases.client(&caller.client);
-        let Ok(grant) = self.leases.machine.check(now, client, lock) else { return Ok(None) };
-        if self.unreleased.is_ambiguous(caller, grant.number) {
-            let Caller { lock, client } = caller;
-            return Err(bad_argument("request.client", &|lang| {
-                say!(lang,
-                    zh: "“{client}”在“{lock}”上还有一个没释放的旧租约，只凭名字分不清指的是哪一个：请传入acquire返回的租约",
-                    en: "\"{client}\" has an earlier lease on \"{lock}\" that it never released, so its name could mean either: pass the lease that acquire returned")
-            }));
-        }
-        Ok(Some(grant))
-    }
-
-    fn lease<'a>(&'a self, lock: &'a str, grant: Grant) -> Lease<'a> {
-        let Grant { holder, token, number, granted_at, expires_at } = grant;
-        let holder = self.leases.client_name(holder);
-        let token = token.expect("this service mints each token with its grant");
-        Lease { lock, holder, token, number, granted_at, expires_at }
-    }
-
-    fn refusal(&self, denied: Denied) -> LockRefusal<'_> {
-        match denied {
-            Denied::Held { by } => LockRefusal::Held { by: self.leases.client_name(by) },
-            Denied::LockDelay { until } => LockRefusal::LockDelay { until },
-            Denied::NoTokenLeft => LockRefusal::NoTokenLeft,
-            Denied::NotHolder
-            | Denied::Queued { .. }
-            | Denied::NoMajority
-            | Denied::Unreachable => {
-                unreachable!("this service has no reentry, queue, nodes or network")
-            }
-        }
+        _ => service.check(lease),
     }
 }

@@ -1,19 +1,18 @@
-//! The Rust half of `LeaseManager`, `TokenGenerator` and `FencedStore`.
+//! The Rust half of `LeaseManager`, `TokenGenerator` and `FencedStore`: converts values for the core's `LockService`,
+//! `TokenGenerator` and `Store`, which have every rule and every limit.
 //!
-//! The classes that users get are in `library/`. They check each argument, and pass it on as a number or a string,
-//! because Rust would need a call into JavaScript for each property and each check. Every decision is made here or
-//! in the core.
+//! The classes that users get are in `library/`. They check the type of each argument, and pass it on as a number or a
+//! string, because Rust would need a call into JavaScript for each property.
 //!
 //! The large module's types become the package's, so only the small module declares these exports.
 
+mod convert;
 mod leases;
-mod reply;
 mod store;
 mod tokens;
-mod unreleased;
 
 #[cfg(test)]
 pub use {
-    leases::{Lease, LockRefusal, LockState},
+    leases::{LockRefusal, LockState},
     store::StoreRefusal,
 };

@@ -1,13 +1,11 @@
-//! `FencedStore` for JavaScript: checks a token and writes, in one atomic step.
+//! `FencedStore` for JavaScript: wraps a `Store`.
 
-use super::reply;
-use crate::plain::{plain, policy_name};
-use fencelab::{
-    named::{NamedAccepted, NamedRequest, NamedStore},
-    store::{Policy, Read, Reason},
-    token::Token,
+use super::convert;
+use crate::{
+    error::Outcome,
+    plain::{plain, policy_name},
 };
-use js_sys::JsString;
+use fencelab::{Policy, Reason, Store, StoreBackup, StoreRequest, Token, Versioned, Written};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -34,13 +32,13 @@ pub enum StoreRefusal {
         last: u32,
     },
     NoKey,
+    KeyReused,
     Changed {
         /// The row's version now.
         version: u32,
     },
     Exists,
     NoRow,
-    Null,
 }
 
 fn refusal(reason: Reason) -> JsValue {
@@ -51,53 +49,62 @@ fn refusal(reason: Reason) -> JsValue {
         Reason::NotHolder { holder: Some(holder) } => StoreRefusal::NotHolder { holder },
         Reason::OldOperation { last } => StoreRefusal::OldOperation { last },
         Reason::NoKey => StoreRefusal::NoKey,
+        Reason::KeyReused => StoreRefusal::KeyReused,
         Reason::Changed { version } => StoreRefusal::Changed { version },
         Reason::Exists => StoreRefusal::Exists,
         Reason::NoRow => StoreRefusal::NoRow,
-        Reason::Null => StoreRefusal::Null,
-        Reason::NotHolder { holder: None } | Reason::BelowMin { .. } => {
-            unreachable!("this store keeps no lock, and its writes have no minimum")
+        Reason::NotHolder { holder: None } | Reason::Null | Reason::BelowMin { .. } => {
+            unreachable!("this store has no lock of its own, no NULL and no minimum")
         }
     };
     plain(&refusal).unwrap_throw()
 }
 
-/// The state of a `FencedStore`. A clone serves as a backup.
-///
+/// A value stays in JavaScript, where the class copies it and compares its contents.
+#[derive(Clone, Serialize)]
+struct Value(#[serde(with = "serde_wasm_bindgen::preserve")] JsValue);
+
+impl PartialEq for Value {
+    fn eq(&self, other: &Self) -> bool {
+        js_sys::Object::is(&self.0, &other.0)
+    }
+}
+
+fn or_undefined(value: Option<Value>) -> JsValue {
+    value.map(|value| value.0).unwrap_or_default()
+}
+
+#[cfg_attr(feature = "package", wasm_bindgen(skip_typescript))]
+#[cfg_attr(not(feature = "package"), wasm_bindgen)]
+pub struct RawStoreBackup(StoreBackup<Value>);
+
 /// A request without a row is about the row with the empty name, as in a timeline.
 #[cfg_attr(feature = "package", wasm_bindgen(skip_typescript))]
 #[cfg_attr(not(feature = "package"), wasm_bindgen)]
-#[derive(Clone)]
-pub struct RawFencedStore {
-    /// Values stay JavaScript's strings, so they're never copied.
-    store: NamedStore<JsValue>,
-    has_named_rows: bool,
-}
+pub struct RawFencedStore(Store<Value>);
 
 #[wasm_bindgen]
 impl RawFencedStore {
     #[wasm_bindgen(constructor)]
-    pub fn new(policy: &str) -> Self {
+    pub fn new(policy: &str, rows: Vec<String>, values: Vec<JsValue>) -> Self {
         let is_meant = |known: &Policy| policy_name(*known) == policy;
         let policy =
             Policy::ALL.into_iter().find(is_meant).expect("the class has checked the policy");
-        Self { store: NamedStore::new(policy), has_named_rows: false }
+        let mut store = Store::new(policy);
+        for (row, value) in rows.iter().zip(values) {
+            store = store.with_row(row, Value(value));
+        }
+        Self(store)
     }
 
     #[wasm_bindgen(unchecked_return_type = "Policy")]
     pub fn policy(&self) -> String {
-        policy_name(self.store.policy())
+        policy_name(self.0.policy())
     }
 
-    /// Sets up a row without a token.
-    pub fn insert(&mut self, row: &str, value: JsValue) {
-        self.store.insert(row, value);
-        self.note_row(row);
-    }
-
-    /// Returns the row after the write or, for a replay, the name of the row that the key's first write went to.
+    /// Returns the row after the write, or `true` for a replay. Without a `value`, it only checks, and returns `true` for yes.
     #[expect(clippy::too_many_arguments, reason = "the class passes each property by itself")]
-    #[wasm_bindgen(unchecked_return_type = "RowParts | string | StoreRefusal")]
+    #[wasm_bindgen(unchecked_return_type = "RowParts | true | StoreRefusal")]
     pub fn write(
         &mut self,
         row: &str,
@@ -106,81 +113,55 @@ impl RawFencedStore {
         operation: Option<u32>,
         key: Option<String>,
         read_version: Option<u32>,
-        read_value: Option<JsString>,
+        read_value: JsValue,
     ) -> JsValue {
-        let read = self.precondition(row, read_version, read_value);
-        let request =
-            NamedRequest { row, token: token.map(Token), operation, key: key.as_deref(), read };
-        match self.check_row(row).and_then(|()| self.store.write(request, value)) {
-            Ok(NamedAccepted::Applied(written)) => {
-                self.note_row(row);
-                reply::row(written)
-            }
-            Ok(NamedAccepted::Replayed { row, .. }) => row.into(),
-            Err(reason) => refusal(reason),
-        }
-    }
+        let read = read_version.map(|version| {
+            let value = (!read_value.is_undefined()).then_some(Value(read_value));
+            Versioned { value, version }
+        });
+        let token = token.map(Token);
+        let request = StoreRequest { row, token, operation, key: key.as_deref(), read: read.as_ref() };
 
-    #[wasm_bindgen(unchecked_return_type = "StoreRefusal | undefined")]
-    pub fn check(
-        &mut self,
-        row: &str,
-        token: Option<u64>,
-        operation: Option<u32>,
-        key: Option<String>,
-        read_version: Option<u32>,
-        read_value: Option<JsString>,
-    ) -> JsValue {
-        let read = self.precondition(row, read_version, read_value);
-        let request =
-            NamedRequest { row, token: token.map(Token), operation, key: key.as_deref(), read };
-        match self.check_row(row).and_then(|()| self.store.check(request)) {
-            Ok(()) => JsValue::UNDEFINED,
+        if value.is_undefined() {
+            return self.0.check(&request).map_or_else(refusal, |()| JsValue::TRUE);
+        }
+        match self.0.submit(&request, Value(value)) {
+            Ok(Written::Applied(_)) => self.row(row),
+            Ok(Written::Replayed(_)) => JsValue::TRUE,
             Err(reason) => refusal(reason),
         }
     }
 
     #[wasm_bindgen(unchecked_return_type = "RowParts | StoreRefusal")]
     pub fn raise(&mut self, row: &str, token: u64) -> JsValue {
-        match self.check_row(row).and_then(|()| self.store.raise(row, Token(token))) {
-            Ok(()) => {
-                self.note_row(row);
-                self.row(row)
-            }
-            Err(reason) => refusal(reason),
-        }
+        self.0.raise(row, Token(token)).map_or_else(refusal, |()| self.row(row))
     }
 
     #[wasm_bindgen(unchecked_return_type = "RowParts")]
     pub fn row(&self, row: &str) -> JsValue {
-        reply::row(self.store.row(row))
+        let Versioned { value, version } = self.0.get_versioned(row);
+        convert::row(or_undefined(value), self.0.watermark(row), version)
     }
 
-    #[wasm_bindgen(unchecked_return_type = "string | undefined")]
-    pub fn value(&self, row: &str) -> JsValue {
-        self.store.value(row).cloned().unwrap_or_default()
-    }
-
-    pub fn rows(&self) -> Vec<String> {
-        self.store.rows().map(str::to_owned).collect()
-    }
-
-    #[wasm_bindgen(unchecked_return_type = "string | undefined")]
     pub fn recorded(&self, key: &str) -> JsValue {
-        self.store.recorded(key).cloned().unwrap_or_default()
+        or_undefined(self.0.recorded(key).cloned())
     }
 
-    pub fn keys(&self) -> Vec<String> {
-        self.store.keys().map(str::to_owned).collect()
+    /// The rows and the recorded writes.
+    pub fn contents(&self) -> Outcome {
+        plain(&self.0.backup())
     }
 
-    pub fn backup(&self) -> Self {
-        self.clone()
+    pub fn backup(&self) -> RawStoreBackup {
+        RawStoreBackup(self.0.backup())
     }
 
-    pub fn restore(&mut self, backup: &RawFencedStore, keeps_watermarks: bool) {
-        self.store.restore(&backup.store, keeps_watermarks);
-        self.has_named_rows |= backup.has_named_rows;
+    pub fn restore(&mut self, backup: &RawStoreBackup, keeps_watermarks: bool) {
+        if keeps_watermarks {
+            self.0.restore_keeping_watermarks(&backup.0);
+        } else {
+            self.0.restore(&backup.0);
+        }
     }
 
     /// For tests: panics in the middle of a change, which is the worst moment.
@@ -189,26 +170,5 @@ impl RawFencedStore {
     #[wasm_bindgen(js_name = panicForTest)]
     pub fn panic_for_test(&mut self) {
         panic!("asked for by a test");
-    }
-}
-
-impl RawFencedStore {
-    /// Among named rows, a request without a row is a slip, and no row's watermark would stop it.
-    fn check_row(&self, row: &str) -> Result<(), Reason> {
-        if row.is_empty() && self.has_named_rows { Err(Reason::NoRow) } else { Ok(()) }
-    }
-
-    /// Records that the store has this row.
-    fn note_row(&mut self, row: &str) {
-        self.has_named_rows |= !row.is_empty();
-    }
-
-    fn precondition(
-        &self,
-        row: &str,
-        version: Option<u32>,
-        value: Option<JsString>,
-    ) -> Option<Read> {
-        Some(self.store.precondition(row, version?, value.map(JsValue::from).as_ref()))
     }
 }

@@ -1,11 +1,9 @@
 //! `TokenGenerator` for JavaScript: mints a fencing token for each grant.
 
-use fencelab::{
-    ids::LockId,
-    named::Names,
-    time::Ms,
-    token::{AtEnd, Token, TokenGenerator, TokenSource, Width},
-};
+use super::convert::{duration, wrong};
+use crate::error::Outcome;
+use fencelab::{AtEnd, LockOptions, Token, TokenGenerator, TokenSource, Width, ids::LockId};
+use std::collections::BTreeMap;
 use wasm_bindgen::prelude::*;
 
 /// The state of a `TokenGenerator`.
@@ -14,7 +12,7 @@ use wasm_bindgen::prelude::*;
 #[derive(Default)]
 pub struct RawTokenGenerator {
     generator: TokenGenerator,
-    locks: Names,
+    locks: BTreeMap<String, LockId>,
 }
 
 #[wasm_bindgen]
@@ -26,32 +24,45 @@ impl RawTokenGenerator {
 
     #[wasm_bindgen(js_name = setSource)]
     pub fn set_source(&mut self, lock: &str, kind: &str, first: Option<u64>, ahead: Option<u32>) {
-        let lock = LockId(self.locks.id(lock));
+        let lock = self.id(lock);
         self.generator.set_source(lock, source(kind, first, ahead));
     }
 
     #[wasm_bindgen(js_name = setWidth)]
-    pub fn set_width(&mut self, lock: &str, bits: u32, at_end: &str) {
-        let lock = LockId(self.locks.id(lock));
-        self.generator.set_width(lock, Some(width(bits, at_end)));
+    pub fn set_width(&mut self, lock: &str, bits: u32, at_end: &str) -> Outcome<()> {
+        let width = Some(width(bits, at_end));
+        let options = LockOptions { width, ..LockOptions::default() };
+        options.check().map_err(|error| wrong("width.bits", &error))?;
+
+        let lock = self.id(lock);
+        self.generator.set_width(lock, width);
+        Ok(())
     }
 
-    pub fn mint(&mut self, lock: &str, client_clock: u32) -> Option<u64> {
-        let lock = LockId(self.locks.id(lock));
-        self.generator.mint(lock, Ms(client_clock)).map(|token| token.0)
+    pub fn mint(&mut self, lock: &str, client_clock: f64) -> Option<u64> {
+        let lock = self.id(lock);
+        self.generator.mint(lock, duration(client_clock)).map(|token| token.0)
     }
 
     #[wasm_bindgen(js_name = nextToken)]
     pub fn next_token(&self, lock: &str) -> Option<u64> {
-        let token = match self.locks.find(lock) {
-            Some(lock) => self.generator.next_token(LockId(lock)),
-            None => TokenGenerator::default().next_token(LockId::default()),
-        };
-        token.map(|token| token.0)
+        let lock = self.locks.get(lock).copied().unwrap_or_else(|| self.unused_id());
+        self.generator.next_token(lock).map(|token| token.0)
     }
 
     pub fn locks(&self) -> Vec<String> {
-        self.locks.iter().map(|(name, _)| name.to_owned()).collect()
+        self.locks.keys().cloned().collect()
+    }
+}
+
+impl RawTokenGenerator {
+    fn unused_id(&self) -> LockId {
+        LockId(self.locks.len().try_into().unwrap_throw())
+    }
+
+    fn id(&mut self, lock: &str) -> LockId {
+        let unused = self.unused_id();
+        *self.locks.entry(lock.to_owned()).or_insert(unused)
     }
 }
 

@@ -2,14 +2,14 @@
 
 use crate::{
     explore::view::ExploredView,
-    machines::{Lease, LockRefusal, LockState, StoreRefusal},
+    machines::{LockRefusal, LockState, StoreRefusal},
     text::Units,
     view::{FlipView, ParsedView, RunView},
 };
 use fencelab::{
     edit::drag::Handle,
     sim::EventKind,
-    store::{Policy, Row},
+    store::Policy,
     timeline::{Code, Edit},
 };
 use fencelab_lesson::question::{Credit, Question};
@@ -98,11 +98,9 @@ fn for_scripts() -> String {
 /// Each file's path from this crate, and its text.
 fn generate() -> [(&'static str, String); 5] {
     let mut declarations = Declarations::default();
-    declarations.visit::<Lease>();
     declarations.visit::<LockRefusal>();
     declarations.visit::<LockState>();
     declarations.visit::<Policy>();
-    declarations.visit::<Row>();
     declarations.visit::<StoreRefusal>();
     let machines = declarations.take_file();
 
