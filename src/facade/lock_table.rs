@@ -320,7 +320,8 @@ impl LockTable {
         let mut lost = Vec::new();
         for (name, lock) in &mut self.locks {
             self.machine.forget(lock.id);
-            let restored = saved_as(name).ok().and_then(|index| backup.locks[index].latest.as_ref());
+            let restored =
+                saved_as(name).ok().and_then(|index| backup.locks[index].latest.as_ref());
             let comes_back = |lease: &Lease| restored.is_some_and(|same| same.is_same_grant(lease));
             lost.extend(lock.latest.take().filter(|lease| !comes_back(lease)));
         }

@@ -1,8 +1,6 @@
 //! `Store`: a fenced store with named rows and the caller's own values.
 
-use super::store_data::{
-    RecordedWrite, StoreBackup, StoreRequest, StoredRow, Versioned, Written,
-};
+use super::store_data::{RecordedWrite, StoreBackup, StoreRequest, StoredRow, Versioned, Written};
 use crate::{
     ids::{KeyId, LockId, RowId, Value},
     store::{FencedStore, Policy, Read, Reason, Row, StoreImage, StoreSettings, WriteRequest},
@@ -160,7 +158,11 @@ impl<V: Clone> Store<V> {
         operation: u32,
     ) -> Result<(), Reason> {
         let operation = Some(operation);
-        self.apply(&StoreRequest { operation, ..StoreRequest::new(row, Some(token)) }, None, value)?;
+        self.apply(
+            &StoreRequest { operation, ..StoreRequest::new(row, Some(token)) },
+            None,
+            value,
+        )?;
         Ok(())
     }
 

@@ -1,13 +1,20 @@
 //! Tests what `LockService` and `Store` add to the machines: names, values, a clock, limits and backups.
 
 use fencelab::{
-    AtEnd, Lease, LockError, LockOptions, LockService, Policy, Reason, Store, Token, TokenSource, Written,
+    AtEnd, Lease, LockError, LockOptions, LockService, Policy, Reason, Store, Token, TokenSource,
+    Written,
 };
 use proptest::{
     prelude::*,
     test_runner::{Config, RngSeed},
 };
-use std::{collections::BTreeMap, error::Error, sync::{Arc, Mutex}, thread, time::Duration};
+use std::{
+    collections::BTreeMap,
+    error::Error,
+    sync::{Arc, Mutex},
+    thread,
+    time::Duration,
+};
 
 type TestResult = Result<(), Box<dyn Error + Send + Sync>>;
 

@@ -104,7 +104,8 @@ impl LeaseManager {
         let waiter = state.waiters.pop_front()?;
         let Waiter { client, lease, client_clock, token, lapsed } = waiter;
         if !lapsed {
-            let answer = self.grant(AcquireRequest { now, client, lock, lease, client_clock }, token);
+            let answer =
+                self.grant(AcquireRequest { now, client, lock, lease, client_clock }, token);
             return Some(NextInLine { client, answer, truly: true });
         }
         self.grants += 1;

@@ -61,7 +61,9 @@ pub(in crate::wording) fn denied(reason: Denied, cast: &Cast, lang: Lang) -> Str
         Denied::NoMajority => {
             pick!(lang, zh: "同意的节点没有过半", en: "no majority of the nodes agrees").to_owned()
         }
-        Denied::NoLease => pick!(lang, zh: "租约没有长度", en: "the lease has no length").to_owned(),
+        Denied::NoLease => {
+            pick!(lang, zh: "租约没有长度", en: "the lease has no length").to_owned()
+        }
         Denied::Unreachable => {
             pick!(lang, zh: "连不上锁服务", en: "the lock service is unreachable").to_owned()
         }

@@ -13,7 +13,7 @@ export function loadModule(): Promise<Module> {
 }
 
 async function compile(): Promise<Module> {
-  // The bundler keeps this in the same file, but runs it only now. It needs a `TextDecoder`, which Jest's jsdom lacks.
+  // The bundler keeps this in the same file, but runs it only now.
   const module = await import("fencelab-element/element.js");
   await module.default({ module_or_path: moduleBytes(ascii) });
   return module;

@@ -4,8 +4,8 @@ import { watchColour } from "../../loader/frame/theme";
 import { isElement } from "./content";
 import { make } from "./dom";
 
-// jsdom lays nothing out, and has no SVG text. There, an element only keeps its properties.
-export const CAN_DRAW = "SVGTextElement" in globalThis;
+// jsdom and happy-dom lay nothing out, and so have no viewport. There, an element only keeps its properties.
+export const CAN_DRAW = "VisualViewport" in globalThis;
 
 // A server has no `HTMLElement`, and never constructs an element.
 export const Base = globalThis.HTMLElement ?? Object;

@@ -86,8 +86,12 @@ impl World {
             "holder" => return Ok(json!(locks.holder(lock))),
             "nextToken" => return Ok(json!(locks.next_token(lock))),
             "acquire" => {
-                let lease =
-                    locks.request(LockRequest { lock, client: &call.client, lease, client_clock })?;
+                let lease = locks.request(LockRequest {
+                    lock,
+                    client: &call.client,
+                    lease,
+                    client_clock,
+                })?;
                 self.leases.push(through_json(&lease));
                 return Ok(json!(lease));
             }

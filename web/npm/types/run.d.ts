@@ -345,6 +345,14 @@ export type Reason = { "kind": "stale",
 /** The reasons for a store's rejection, as words. */
 export type ReasonKind = "stale" | "duplicate" | "missing" | "not-holder" | "old-operation" | "no-key" | "changed" | "exists" | "no-row" | "null" | "below-min";
 
+/** A row: its value, and the watermark that guards it. */
+export type Row = {
+    /** The value, once there is one. */ value: Value | undefined,
+    /** The highest token accepted or raised here. Under `Policy::Holder`, the latest token announced to the store. */ watermark: Token | undefined,
+    /** The watermark is NULL. */ isNull: boolean,
+    /** How often the row was written: what `Policy::Version` compares. A restore sets it back. */ version: number,
+    /** The position of its latest write among all writes to this store, from 1; 0 before the first. The simulator knows this, the store doesn't, and a restore doesn't change it. */ write: number, };
+
 /** A row (an object, a file) in a store. It has its own watermark unless the store's scope says otherwise. */
 export type RowId = string;
 
@@ -433,6 +441,12 @@ export type StoreFault = { "kind": "snapshot" }
 
 /** A task: writes to several stores that belong together. */
 export type TaskId = string;
+
+/** The value of a row. */
+export type Value = ValueId | string;
+
+/** A text that can be written. */
+export type ValueId = string;
 
 /** The judgement on one property. */
 export type Verdict = { property: Property, name: Words,

@@ -152,6 +152,9 @@ export type HandleKind = "pause-end" | "start" | "gap" | "delay" | "copy" | "rep
 /** A key of the lock service. Each lock has its own lease. */
 export type LockId = string;
 
+/** A timestamp (since the start of the timeline) or a duration, in milliseconds. */
+export type Ms = number;
+
 /** A parsed text. */
 export type Parsed = {
     /** The version of this format. It goes up when a field is removed, renamed or changes its meaning. */ version: 2,

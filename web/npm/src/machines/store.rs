@@ -120,7 +120,8 @@ impl RawFencedStore {
             Versioned { value, version }
         });
         let token = token.map(Token);
-        let request = StoreRequest { row, token, operation, key: key.as_deref(), read: read.as_ref() };
+        let request =
+            StoreRequest { row, token, operation, key: key.as_deref(), read: read.as_ref() };
 
         if value.is_undefined() {
             return self.0.check(&request).map_or_else(refusal, |()| JsValue::TRUE);
