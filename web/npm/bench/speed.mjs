@@ -68,7 +68,6 @@ function machineCalls(count) {
     "locks.check": () => locks.check(holder),
     "locks.release and acquire": () => [locks.release(holder), locks.acquire(holder)],
     "locks.holder": () => locks.holder({ lock: name, now: 0 }),
-    "locks.expire": () => locks.expire({ lock: name, now: 0 }),
     "locks.skipTokens": () => locks.skipTokens(name, 1n),
     "locks.state": () => locks.state,
     "locks.backup": () => locks.backup(),

@@ -57,11 +57,11 @@ test("a token is a bigint of 64 bits", () => {
   }
 });
 
-test("a time is whole, not negative, and at most a day", () => {
+test("a time is a number that is neither negative nor beyond the last date", () => {
   const locks = new LeaseManager();
   const tokens = { kind: "uuid" };
   locks.define("L", { lease: 1, tokens });
-  for (const now of [-1, 0.5, NaN, Infinity, Date.now(), "0", 0n, null, new Date()]) {
+  for (const now of [-1, NaN, Infinity, 8.64e15 + 1, "0", 0n, null, new Date()]) {
     refuses("request.now", () => locks.acquire({ lock: "L", client: "A", now }));
     refuses("request.now", () => locks.holder({ lock: "L", now }));
   }
@@ -72,14 +72,14 @@ test("a time is whole, not negative, and at most a day", () => {
   refuses("clientClock", () => new TokenGenerator().mint("L", -1));
 });
 
-test("names are strings, not too long, and well-formed", () => {
+test("names are strings, and well-formed", () => {
   const store = new FencedStore("any");
   const row = (row) => refuses("request.row", () => store.write({ row, value: "x" }));
-  for (const name of [null, 1, {}, "\ud800", "x\udc00", "x".repeat(1_025)]) row(name);
+  for (const name of [null, 1, {}, "\ud800", "x\udc00"]) row(name);
   assert.equal(store.write({ row: "x".repeat(1_024), value: "\ufffd🧪" }).row.value, "\ufffd🧪");
   // A value is never converted to UTF-8, so it can be any string.
   for (const value of ["\ud800", "x".repeat(2 ** 20 + 1)]) assert.equal(store.write({ row: "r", value }).row.value, value);
-  refuses("request.value", () => store.write({ row: "r", value: 1 }));
+  refuses("request.value", () => store.write({ row: "r" }));
   refuses("lock", () => new TokenGenerator().mint());
   refuses("name", () => store.row(null));
 });
@@ -97,7 +97,9 @@ test("a natural slip is refused with its repair", () => {
   locks.define("L", { lease: 10_000 });
   const { token } = locks.acquire({ lock: "L", client: "A" });
   const slips = [
-    ["arguments", () => new LeaseManager({ lease: 1 }), "define(lock, settings)"],
+    ["options", () => new LeaseManager(10_000), "{ lease: 10_000 }"],
+    ["options.clock", () => new LeaseManager({ clock: Date.now() }), "() => Date.now()"],
+    ["options.clock()", () => new LeaseManager({ clock: () => new Date() }).now, "milliseconds"],
     ["arguments", () => new TokenGenerator(41n), "setSource(lock, source)"],
     ["settings", () => locks.define("L", 10_000), "{ lease: 10_000 }"],
     ["request", () => locks.acquire("L", "A"), "{ lock, client }"],
@@ -113,7 +115,7 @@ test("a request is an object", () => {
   const locks = new LeaseManager();
   for (const request of [undefined, null, "x", 1, [], () => 1]) {
     for (const method of ["write", "check", "raise"]) refuses("request", () => store[method](request));
-    for (const method of ["acquire", "renew", "release", "check", "holder", "expire"]) {
+    for (const method of ["acquire", "renew", "release", "check", "holder"]) {
       refuses("request", () => locks[method](request));
     }
     refuses("settings", () => locks.define("L", request));

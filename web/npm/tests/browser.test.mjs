@@ -149,7 +149,7 @@ test("a panic is one call's error there, too", async () => {
   const codes = await tab.evaluate(async (text) => {
     const { FencedStore, run } = await import("/panics/index.js");
     const { RawFencedStore } = await import("/panics/machines.js");
-    RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy");
+    RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy", [], []);
     const store = new FencedStore("any");
     const code = (call) => {
       try {

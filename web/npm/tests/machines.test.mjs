@@ -37,24 +37,23 @@ const manager = () => {
 
 test("a lock is held by one client until its lease is over", () => {
   const locks = manager();
-  const grant = { lock: "L", holder: "A", token: 41n, number: 1, grantedAt: 0, expiresAt: 10_000 };
-  assert.deepEqual(locks.acquire({ lock: "L", client: "A", now: 0 }), { granted: true, ...grant });
+  const lease = locks.acquire({ lock: "L", client: "A", now: 0 });
+  const grant = { lock: "L", holder: "A", token: 41n, number: 1, manager: lease.manager, grantedAt: 0, expiresAt: 10_000 };
+  assert.deepEqual(lease, { granted: true, ...grant });
   const refused = { granted: false, reason: "held", by: "A" };
   assert.deepEqual(locks.acquire({ lock: "L", client: "B", now: 9_999 }), refused);
   assert.deepEqual(locks.holder({ lock: "L", now: 9_999 }), grant);
   assert.deepEqual(locks.check({ lock: "L", client: "A", now: 9_999 }), { holds: true, ...grant });
-  assert.equal(locks.expire({ lock: "L", now: 9_999 }), undefined);
   assert.equal(locks.holder({ lock: "L", now: 10_000 }), undefined);
   const lost = { holds: false, reason: "not-holder" };
   assert.deepEqual(locks.check({ lock: "L", client: "A", now: 10_000 }), lost);
-  assert.deepEqual(locks.expire({ lock: "L", now: 10_000 }), grant);
   assert.equal(locks.acquire({ lock: "L", client: "B", now: 10_000 }).token, 42n);
 });
 
 test("renewing keeps the token, and releasing is the holder's alone", () => {
   const locks = manager();
-  locks.acquire({ lock: "L", client: "A", now: 0 });
-  const grant = { lock: "L", holder: "A", token: 41n, number: 1, grantedAt: 0, expiresAt: 15_000 };
+  const lease = locks.acquire({ lock: "L", client: "A", now: 0 });
+  const grant = { lock: "L", holder: "A", token: 41n, number: 1, manager: lease.manager, grantedAt: 0, expiresAt: 15_000 };
   assert.deepEqual(locks.renew({ lock: "L", client: "A", now: 5_000 }), { renewed: true, ...grant });
   const ask = { lock: "L", client: "B", now: 6_000 };
   assert.deepEqual(locks.renew(ask), { renewed: false, reason: "not-holder" });
@@ -78,18 +77,18 @@ test("only a token that is the client's time looks at the client's clock", () =>
   assert.equal(locks.acquire({ lock: "T", client: "A", now: 6 }).token, 6n);
 });
 
-test("a lock has to be defined", () => {
+test("a lock needs a lease length from somewhere", () => {
   const locks = manager();
   assert.match(
-    refuses("request.lock", () => locks.acquire({ lock: "M", client: "A", now: 0 })),
-    /no lock "M"/,
+    refuses("request.lease", () => locks.acquire({ lock: "M", client: "A", now: 0 })),
+    /name one in the request, or set one with define/,
   );
 });
 
 test("a store refuses a token older than one it has seen, and says which it saw", () => {
   const store = new FencedStore("greater");
   assert.equal(store.policy, "greater");
-  const seen = row({ value: "B", watermark: 42n, version: 1, write: 1 });
+  const seen = row({ value: "B", watermark: 42n, version: 1 });
   const written = { accepted: true, row: seen, replayed: false };
   assert.deepEqual(store.write({ token: 42n, value: "B" }), written);
   const stale = { accepted: false, reason: "stale", seen: 42n };
@@ -123,13 +122,13 @@ test("rows are apart, and the row without a name is the one with the empty name"
   assert.deepEqual(store.row(), row());
   const unnamed = new FencedStore("greater");
   unnamed.write({ token: 1n, value: "" });
-  assert.deepEqual(unnamed.row(""), row({ value: "", watermark: 1n, version: 1, write: 1 }));
+  assert.deepEqual(unnamed.row(""), row({ value: "", watermark: 1n, version: 1 }));
 });
 
 test("each policy is what it says", () => {
   const any = new FencedStore("any");
   any.write({ value: "x" });
-  assert.deepEqual(any.row(), row({ value: "x", version: 1, write: 1 }));
+  assert.deepEqual(any.row(), row({ value: "x", version: 1 }));
   const holder = new FencedStore("holder");
   holder.raise({ token: 42n });
   const other = { accepted: false, reason: "not-holder", holder: 42n };
@@ -182,12 +181,12 @@ test("a lock delay follows an expiry", () => {
   assert.equal(locks.acquire({ lock: "L", client: "B", now: 15_000 }).token, 42n);
 });
 
-test("a replay has the recorded value, and the current state of the first write's row", () => {
+test("a replay has the recorded value, and the current state of its row", () => {
   const store = new FencedStore("keyed");
   const first = store.write({ row: "a", token: 42n, key: "k1", value: "100" });
   assert.deepEqual(Object.keys(first), ["accepted", "row", "replayed"]);
   const latest = store.write({ row: "a", token: 43n, key: "k2", value: "200" }).row;
-  const replay = store.write({ row: "b", token: 42n, key: "k1", value: "?" });
+  const replay = store.write({ row: "a", token: 42n, key: "k1", value: "?" });
   assert.deepEqual(replay, { accepted: true, row: latest, replayed: true, recorded: "100" });
   assert.deepEqual([store.recorded("k1"), store.recorded("k3")], ["100", undefined]);
 });
@@ -205,7 +204,9 @@ test("a narrow counter refuses, wraps or starts an epoch", () => {
   }
   const define = (width) => () => new LeaseManager().define("L", { lease: 1, tokens: source, width });
   for (const bits of [0, 64, 1.5, "8", undefined]) {
-    assert.match(refuses("settings.width.bits", define({ bits, atEnd: "wrap" })), /from 1 to 63/);
+    const expected = Number.isInteger(bits) ? /from 1 to 63/ : /whole number/;
+    assert.match(refuses("settings.width.bits", define({ bits, atEnd: "wrap" })), expected);
+    assert.match(refuses("width.bits", () => new TokenGenerator().setWidth("L", { bits, atEnd: "wrap" })), expected);
   }
   assert.match(refuses("settings.width.atEnd", define({ bits: 8 })), /refuse, wrap, epoch/);
 });

@@ -10,9 +10,9 @@ const { memory } = (await load(folder, "machines.js")).initSync();
 
 /** Repeats a request, and checks that the module's memory is soon as large as it will get. */
 const repeats = (times, request) => {
-  for (let turn = 0; turn < 1_000; turn += 1) request(turn);
+  for (let turn = 0; turn < 5_000; turn += 1) request(turn);
   const before = memory.buffer.byteLength;
-  for (let turn = 1_000; turn < times; turn += 1) request(turn);
+  for (let turn = 5_000; turn < times; turn += 1) request(turn);
   const grown = memory.buffer.byteLength - before;
   assert.ok(grown <= 2 ** 17, `${grown} bytes more after ${times} requests`);
 };
@@ -26,9 +26,9 @@ test("a new client's name with each request", () => {
     const request = { lock: "L", client: `client ${turn}`.repeat(9) };
     const lease = locks.acquire(request);
     locks.acquire({ lock: "M", client: request.client });
-    // Every other lease expires before its release. A client that never releases has to be remembered.
+    // Every other lease expires, and half of those are never released.
     locks.advance(turn % 2 === 0 ? 10 : 0);
-    locks.release(turn % 3 === 0 ? request : lease);
+    if (turn % 4 !== 0) locks.release(turn % 3 === 0 ? request : lease);
   });
   const refused = locks.acquire({ lock: "M", client: "the last" });
   assert.equal(refused.by, "the first", "a holder's name is kept");

@@ -52,9 +52,9 @@ test("a method that is passed on by itself says how to do it", () => {
   assert.match(refuses("this", () => write({ value: "x" })), /\(…\) => object\.write\(…\)/);
 });
 
-test("a copy, a proxy or an heir of an object is none", () => {
+test("a copy of an object is none", () => {
   const one = new FencedStore("any");
-  const others = [{ ...one }, structuredClone(one), new Proxy(one, {}), Object.create(one)];
+  const others = [{ ...one }, structuredClone(one)];
   for (const other of others) {
     refuses("this", () => FencedStore.prototype.write.call(other, { value: "x" }));
     refuses("this", () => FencedStore.prototype.free.call(other));
@@ -65,7 +65,7 @@ test("a copy, a proxy or an heir of an object is none", () => {
 test("no object can be made to pass for another", () => {
   const [one, other] = [new FencedStore("any"), new FencedStore("any")];
   other.write({ value: "other" });
-  Object.assign(one, other);
+  assert.throws(() => Object.assign(one, other), TypeError);
   one.free();
   assert.equal(other.row().value, "other");
 

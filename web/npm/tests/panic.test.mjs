@@ -116,7 +116,7 @@ test("the small module recovers from a panic by itself, and a panic of the large
   assert.equal(store.row("price").value, "100");
 
   const { RawFencedStore } = await load(folderThatPanics, "machines.js");
-  RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy");
+  RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy", [], []);
   assert.match(thrown("panic", () => store.backup()).message, /checked the policy/);
   thrown("gone", () => store.row("price"));
   assert.equal(new Small("any").write({ value: "x" }).accepted, true);

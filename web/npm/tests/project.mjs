@@ -1,6 +1,6 @@
 // An empty project that has the packed package installed, as its users do it.
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -39,13 +39,14 @@ export const output = (program, args, cwd) => {
 
 const { version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
 
-/** Makes the project. It is removed after the tests. */
-export const project = () => {
+/** Makes the project, in which these development tools can be imported too. It is removed after the tests. */
+export const project = (tools = []) => {
   const place = mkdtempSync(join(tmpdir(), "fencelab-"));
   after(() => rmSync(place, { recursive: true }));
   output("npm", ["pack", folder, "--pack-destination", place], place);
   const packed = join(place, `fencelab-${version}.tgz`);
   writeFileSync(join(place, "package.json"), "{}");
   output("npm", ["install", "--offline", "--no-audit", "--no-fund", packed], place);
+  for (const name of tools) symlinkSync(join(root, "web/e2e/node_modules", name), join(place, "node_modules", name));
   return { place, packed };
 };

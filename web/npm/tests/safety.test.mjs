@@ -103,27 +103,26 @@ for (const [entry, { FencedStore, LeaseManager, TokenGenerator, parse, toJSON }]
   });
 
   describe(`${entry}: time`, () => {
-    test("never goes backward, whichever call has moved it", () => {
-      for (const method of ["acquire", "renew", "release", "check", "holder", "expire"]) {
+    test("never goes backward, whichever request has moved it", () => {
+      for (const method of ["acquire", "renew", "release"]) {
         const locks = manager();
         const lease = locks.acquire(A);
-        const request = ["holder", "expire"].includes(method) ? { lock: "L" } : B;
-        locks[method]({ ...request, now: 10_000 });
+        locks[method]({ ...B, now: 10_000 });
         assert.equal(locks.now, 10_000);
-        refuses("request.now", () => locks[method]({ ...request, now: 9_999 }));
+        refuses("request.now", () => locks[method]({ ...B, now: 9_999 }));
         refuses("request.now", () => locks.renew({ ...lease, now: 9_999 }));
         assert.equal(locks.renew(lease).renewed, false);
       }
     });
 
-    test("passes with `advance`, for up to a day", () => {
+    test("passes with `advance`, up to the last date", () => {
       const locks = manager();
       locks.acquire(A);
       locks.advance(9_999);
       assert.equal(locks.acquire(B).reason, "held");
       locks.advance(1);
       assert.equal(locks.acquire(B).grantedAt, 10_000);
-      for (const ms of [-1, 0.5, undefined, "1", 86_400_000]) refuses("ms", () => locks.advance(ms));
+      for (const ms of [-1, undefined, "1", 8.64e15]) refuses("ms", () => locks.advance(ms));
       assert.equal(locks.now, 10_000);
     });
 
@@ -176,7 +175,7 @@ for (const [entry, { FencedStore, LeaseManager, TokenGenerator, parse, toJSON }]
           assert.equal(locks.acquire({ ...A, now }).token, announced, kind);
         }
       }
-      refuses("lock", () => manager().nextToken("M"));
+      assert.equal(manager().nextToken("M"), 1n);
     });
   });
 
@@ -208,7 +207,7 @@ for (const [entry, { FencedStore, LeaseManager, TokenGenerator, parse, toJSON }]
       const store = new FencedStore("greater", { rows: { price: "100" } });
       assert.deepEqual(store.state.rows, [{ name: "price", value: "100", watermark: undefined, version: 1 }]);
       assert.equal(store.write({ row: "price", value: "95", token: 0n }).accepted, true);
-      refuses("options.rows.price", () => new FencedStore("any", { rows: { price: 100 } }));
+      refuses("options.rows.price", () => new FencedStore("any", { rows: { price: undefined } }));
       refuses("options.rows", () => new FencedStore("any", { rows: new Map([["price", "100"]]) }));
       refuses("options.price", () => new FencedStore("any", { price: "100" }));
     });
@@ -237,7 +236,8 @@ for (const [entry, { FencedStore, LeaseManager, TokenGenerator, parse, toJSON }]
       const store = new FencedStore("keyed");
       store.write({ row: "price", value: "95", token: 42n, key: "k1" });
       const rows = [{ name: "price", value: "95", watermark: 42n, version: 1 }];
-      assert.deepEqual(store.state, { policy: "keyed", rows, keys: ["k1"] });
+      const recorded = [{ key: "k1", row: "price", value: "95" }];
+      assert.deepEqual(store.state, { policy: "keyed", rows, keys: ["k1"], recorded });
 
       for (const machine of [locks, tokens, store]) {
         assert.equal(inspect(machine), `${machine.constructor.name} ${inspect(machine.state)}`);

@@ -49,6 +49,4 @@ export const refuses = (argument, call) => {
 };
 
 /** A row that nothing has touched, or what became of it. */
-export const row = (changes = {}) => ({
-  value: undefined, watermark: undefined, isNull: false, version: 0, write: 0, ...changes,
-});
+export const row = (changes = {}) => ({ value: undefined, watermark: undefined, version: 0, ...changes });

@@ -178,7 +178,6 @@ const released = locks.release({ lock: "L", client: "A", now: 1 });
 const until = renewed.renewed && checked.holds && released.released && checked.expiresAt;
 const grants: (Grant | undefined)[] = [
   locks.holder({ lock: "L", now: 0 }),
-  locks.expire({ lock: "L", now: 0 }),
 ];
 locks.define("M", { lease: 10_000 });
 locks.advance(locks.now + 1);
@@ -210,6 +209,16 @@ locks.holder({ now: 0 });
   // @ts-expect-error a store checks something
   new FencedStore();
   console.log(writes, reason, value, watermark, version);
+}
+
+{
+  const accounts = new FencedStore("any", { rows: { a: { total: 1 } } });
+  is<ReturnType<typeof accounts.row>["value"], { total: number } | undefined>(true);
+  // @ts-expect-error a row has the store's type
+  accounts.write({ row: "a", value: "1" });
+  const following = new LeaseManager({ clock: () => Date.now() });
+  const lease = following.acquire({ lock: "L", client: "A", lease: Infinity });
+  if (lease.granted) following.renew({ ...lease, lease: 5_000 });
 }
 
 // Errors.
