@@ -3,7 +3,7 @@
 use super::error::LockError;
 use crate::{
     lease::LockSettings,
-    time::Ms,
+    time::{Ms, millis},
     token::{Token, TokenSource, Width},
 };
 use core::time::Duration;
@@ -117,9 +117,7 @@ impl LockOptions {
     /// [`LockError::InvalidLease`], [`LockError::InvalidLockDelay`] or [`LockError::InvalidBits`].
     pub fn check(&self) -> Result<(), LockError> {
         self.lease.map(lease_length).transpose()?;
-        if let Some(delay) = self.lock_delay {
-            whole_ms(delay, Ms::MAX.into()).ok_or(LockError::InvalidLockDelay(delay))?;
-        }
+        self.lock_delay.map(lock_delay).transpose()?;
         if let Some(Width { bits, .. }) = self.width
             && !Width::BITS.contains(&bits)
         {
@@ -131,7 +129,10 @@ impl LockOptions {
     /// The machine's settings. They have no lease, because the service names one in each request.
     pub(super) fn settings(&self) -> LockSettings {
         LockSettings {
-            lock_delay: self.lock_delay.and_then(|delay| delay.try_into().ok()).unwrap_or_default(),
+            lock_delay: self
+                .lock_delay
+                .and_then(|delay| lock_delay(delay).ok())
+                .unwrap_or_default(),
             width: self.width,
             ..LockSettings::new(Ms::ZERO, self.tokens.unwrap_or_default())
         }
@@ -147,8 +148,12 @@ pub(super) fn lease_length(lease: Duration) -> Result<Ms, LockError> {
     length.ok_or(LockError::InvalidLease(lease))
 }
 
+fn lock_delay(delay: Duration) -> Result<Ms, LockError> {
+    whole_ms(delay, Ms::MAX.into()).ok_or(LockError::InvalidLockDelay(delay))
+}
+
 fn whole_ms(length: Duration, max: Duration) -> Option<Ms> {
-    let ms = Ms(length.as_millis().try_into().ok()?);
+    let ms = Ms(millis(length).try_into().ok()?);
     (length <= max && Duration::from(ms) == length).then_some(ms)
 }
 

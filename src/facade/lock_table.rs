@@ -6,6 +6,7 @@
 use super::{
     error::LockError,
     lease::{Lease, LockOptions, LockRequest, LockState, lease_length},
+    named::Named,
 };
 use crate::{
     ids::{ClientId, LockId},
@@ -15,7 +16,7 @@ use crate::{
 };
 use core::time::Duration;
 use std::{
-    collections::{BTreeMap, VecDeque},
+    collections::VecDeque,
     sync::atomic::{AtomicU32, Ordering},
 };
 
@@ -101,7 +102,7 @@ pub(super) struct LockTable {
     /// The settings of a lock that has none of its own.
     pub(super) defaults: LockOptions,
     machine: LeaseManager,
-    locks: BTreeMap<String, Lock>,
+    locks: Named<Lock>,
     /// Earlier leases that their clients haven't released, oldest first. They make a client's name ambiguous.
     unreleased: VecDeque<Lease>,
     service: u32,
@@ -112,7 +113,7 @@ impl Default for LockTable {
         Self {
             defaults: LockOptions::default(),
             machine: LeaseManager::default(),
-            locks: BTreeMap::new(),
+            locks: Named::new(),
             unreleased: VecDeque::new(),
             service: NEXT_SERVICE.fetch_add(1, Ordering::Relaxed),
         }
@@ -121,30 +122,29 @@ impl Default for LockTable {
 
 impl LockTable {
     pub(super) fn has(&self, name: &str) -> bool {
-        self.locks.contains_key(name)
+        self.locks.get(name).is_some()
     }
 
-    pub(super) fn names(&self) -> impl Iterator<Item = &String> {
-        self.locks.keys()
+    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+        self.locks.iter().map(|(name, _)| name)
     }
 
-    /// Adds a lock, unless it's known.
-    fn add(&mut self, name: &str, options: LockOptions) {
-        if self.has(name) {
-            return;
-        }
-        let id = LockId(self.locks.len().try_into().expect("memory runs out before 2^32 locks"));
-        self.machine.define(id, options.or(self.defaults).settings());
-        let lock = Lock { id, options, origin: 0, latest: None, own_length: None };
-        self.locks.insert(name.to_owned(), lock);
+    /// Adds a lock with these options, unless it's known. Returns it with the machine, to act on.
+    fn add(&mut self, name: &str, options: LockOptions) -> (&mut Lock, &mut LeaseManager) {
+        let lock = self.locks.get_or_add(name, |id| {
+            self.machine.define(LockId(id), options.or(self.defaults).settings());
+            Lock { id: LockId(id), options, origin: 0, latest: None, own_length: None }
+        });
+        (lock, &mut self.machine)
     }
 
     pub(super) fn define(&mut self, now: Duration, name: &str, options: LockOptions) {
-        let Some(lock) = self.locks.get_mut(name) else { return self.add(name, options) };
+        let defaults = self.defaults;
+        let (lock, machine) = self.add(name, options);
         // A lease that has already expired does so under the old settings.
-        lock.restart_time(&mut self.machine, now);
+        lock.restart_time(machine, now);
         lock.options = options.or(lock.options);
-        self.machine.define(lock.id, lock.options.or(self.defaults).settings());
+        machine.define(lock.id, lock.options.or(defaults).settings());
     }
 
     /// How long a lease of this lock lasts, if its request names the length `own`.
@@ -159,11 +159,11 @@ impl LockTable {
         request: LockRequest<'_>,
         length: Ms,
     ) -> Result<Lease, LockError> {
-        self.add(request.lock, LockOptions::default());
-        let lock = self.locks.get_mut(request.lock).expect("it has been added");
-        lock.restart_time(&mut self.machine, now);
+        let service = self.service;
+        let (lock, machine) = self.add(request.lock, LockOptions::default());
+        lock.restart_time(machine, now);
 
-        let answer = self.machine.acquire(AcquireRequest {
+        let answer = machine.acquire(AcquireRequest {
             lease: Some(length),
             client_clock: request.client_clock.unwrap_or(now),
             ..AcquireRequest::new(Ms::ZERO, CLIENT, lock.id)
@@ -177,7 +177,7 @@ impl LockTable {
             granted_at: lock.service_time(grant.granted_at),
             expires_at: lock.service_time(grant.expires_at),
             number: grant.number,
-            service: self.service,
+            service,
         };
         lock.own_length = request.lease;
         if let Some(earlier) = lock.latest.replace(lease.clone()) {
@@ -193,7 +193,7 @@ impl LockTable {
         own_length: Option<Duration>,
     ) -> Result<Lease, LockError> {
         let mut renewed = self.check(now, lease)?.clone();
-        let own_length = own_length.or(self.locks[&lease.lock].own_length);
+        let own_length = own_length.or_else(|| self.locks.get(&lease.lock)?.own_length);
         let length = self.length(&lease.lock, own_length)?;
 
         let lock = self.locks.get_mut(&lease.lock).expect("its lease is valid");
@@ -272,18 +272,18 @@ impl LockTable {
         if !self.has(name) && self.defaults.lease.is_none() {
             return Err(LockError::UnknownLock(name.to_owned()));
         }
-        self.add(name, LockOptions::default());
-        self.machine.skip_tokens(self.locks[name].id, count);
+        let (lock, machine) = self.add(name, LockOptions::default());
+        machine.skip_tokens(lock.id, count);
         Ok(())
     }
 
     pub(super) fn state(&self, now: Duration) -> Vec<LockState> {
-        let state_of = |(name, lock): (&String, &Lock)| {
+        let state_of = |(name, lock): (&str, &Lock)| {
             let valid = self.holder(now, name);
             let time = lock.machine_time(now);
             let delay_end = self.machine.lock_delay_end(time, lock.id);
             LockState {
-                name: name.clone(),
+                name: name.to_owned(),
                 lease: lock.options.or(self.defaults).lease,
                 holder: valid.map(|lease| lease.holder.clone()),
                 token: valid.map(|lease| lease.token),
@@ -296,11 +296,14 @@ impl LockTable {
     }
 
     pub(super) fn backup(&mut self, now: Duration) -> LockBackup {
-        let mut locks = Vec::new();
-        for (name, lock) in &mut self.locks {
+        for lock in self.locks.entries_mut() {
             lock.restart_time(&mut self.machine, now);
+        }
+
+        let mut locks = Vec::new();
+        for (name, lock) in self.locks.iter() {
             locks.push(SavedLock {
-                name: name.clone(),
+                name: name.to_owned(),
                 options: lock.options,
                 latest: lock.latest.clone(),
                 own_length: lock.own_length,
@@ -312,43 +315,34 @@ impl LockTable {
     }
 
     pub(super) fn restore(&mut self, backup: &LockBackup) {
-        for saved in &backup.locks {
-            self.add(&saved.name, saved.options);
-        }
-
-        let saved_as = |name: &String| backup.locks.binary_search_by(|saved| saved.name.cmp(name));
-        let mut lost = Vec::new();
-        for (name, lock) in &mut self.locks {
+        let mut unreleased = std::mem::take(&mut self.unreleased);
+        for lock in self.locks.entries_mut() {
             self.machine.forget(lock.id);
-            let restored =
-                saved_as(name).ok().and_then(|index| backup.locks[index].latest.as_ref());
-            let comes_back = |lease: &Lease| restored.is_some_and(|same| same.is_same_grant(lease));
-            lost.extend(lock.latest.take().filter(|lease| !comes_back(lease)));
+            unreleased.extend(lock.latest.take());
         }
 
         for saved in &backup.locks {
-            let lock = self.locks.get_mut(&saved.name).expect("it has been added");
-            self.machine.restore(Ms::ZERO, lock.id, saved.image, 0);
-            self.machine.set_lock_delay_end(lock.id, saved.lock_delay_end);
+            let (lock, machine) = self.add(&saved.name, saved.options);
+            machine.restore(Ms::ZERO, lock.id, saved.image, 0);
+            machine.set_lock_delay_end(lock.id, saved.lock_delay_end);
             lock.origin = millis(backup.taken_at);
             lock.latest.clone_from(&saved.latest);
             lock.own_length = saved.own_length;
         }
 
         // A lock that is newer than the backup joins a global counter afresh.
-        for (name, lock) in &self.locks {
-            if saved_as(name).is_err() {
+        for (name, lock) in self.locks.iter() {
+            if backup.locks.binary_search_by(|saved| saved.name.as_str().cmp(name)).is_err() {
                 self.machine.define(lock.id, lock.options.or(self.defaults).settings());
             }
         }
 
         // A restore doesn't make a client forget its lease.
-        let locks = &self.locks;
-        self.unreleased.retain(|lease| {
-            !locks[&lease.lock].latest.as_ref().is_some_and(|latest| latest.is_same_grant(lease))
-        });
-        for lease in lost {
-            self.add_unreleased(lease);
+        for lease in unreleased {
+            let latest = self.locks.get(&lease.lock).and_then(|lock| lock.latest.as_ref());
+            if !latest.is_some_and(|latest| latest.is_same_grant(&lease)) {
+                self.add_unreleased(lease);
+            }
         }
     }
 }

@@ -246,7 +246,7 @@ impl LockService {
 
     /// The names of the locks that have been used, in order.
     pub fn locks(&self) -> impl Iterator<Item = String> + use<> {
-        let names: Vec<String> = self.shared().table.names().cloned().collect();
+        let names: Vec<String> = self.shared().table.names().map(str::to_owned).collect();
         names.into_iter()
     }
 

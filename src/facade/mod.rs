@@ -6,6 +6,7 @@ mod error;
 mod lease;
 mod lock_table;
 mod locks;
+mod named;
 mod store;
 mod store_data;
 

@@ -1,12 +1,15 @@
 //! `Store`: a fenced store with named rows and the caller's own values.
 
-use super::store_data::{RecordedWrite, StoreBackup, StoreRequest, StoredRow, Versioned, Written};
+use super::{
+    named::Named,
+    store_data::{RecordedWrite, StoreBackup, StoreRequest, StoredRow, Versioned, Written},
+};
 use crate::{
     ids::{KeyId, LockId, RowId, Value},
     store::{FencedStore, Policy, Read, Reason, Row, StoreImage, StoreSettings, WriteRequest},
     token::Token,
 };
-use std::{collections::BTreeMap, fmt};
+use std::fmt;
 
 /// The machine only asks whether a value equals a row's, so these two stand for all values.
 const STORED_VALUE: Value = Value::Number(0);
@@ -48,9 +51,9 @@ const OTHER_VALUE: Value = Value::Number(1);
 #[derive(Clone)]
 pub struct Store<V> {
     machine: FencedStore,
-    rows: BTreeMap<String, RowEntry<V>>,
+    rows: Named<RowEntry<V>>,
     /// The machine records no values, which keeps the explorer's states small.
-    keys: BTreeMap<String, KeyEntry<V>>,
+    keys: Named<KeyEntry<V>>,
 }
 
 #[derive(Clone)]
@@ -61,7 +64,6 @@ struct RowEntry<V> {
 
 #[derive(Clone)]
 struct KeyEntry<V> {
-    id: KeyId,
     row: String,
     value: V,
 }
@@ -88,7 +90,7 @@ impl<V: Clone> Store<V> {
     #[must_use]
     pub fn new(policy: Policy) -> Self {
         let machine = FencedStore::new(StoreSettings::new(policy));
-        Self { machine, rows: BTreeMap::new(), keys: BTreeMap::new() }
+        Self { machine, rows: Named::new(), keys: Named::new() }
     }
 
     /// The policy that writes are checked against.
@@ -105,7 +107,7 @@ impl<V: Clone> Store<V> {
         if self.machine.row(id).watermark.is_none() {
             self.machine.apply(&WriteRequest { row: id, ..WriteRequest::default() });
         }
-        self.set_value(row, value);
+        self.add_row(row).value = Some(value);
         self
     }
 
@@ -125,12 +127,12 @@ impl<V: Clone> Store<V> {
 
     /// The names of the rows that have a value or a watermark, in order.
     pub fn rows(&self) -> impl Iterator<Item = &str> {
-        self.used_rows().map(|(name, _)| name.as_str())
+        self.used_rows().map(|(name, _)| name)
     }
 
     /// The idempotency keys that have a [recorded](Self::recorded) value, in order.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
-        self.keys.keys().map(String::as_str)
+        self.keys.iter().map(|(key, _)| key)
     }
 
     /// Checks the token and writes, in one atomic step.
@@ -265,16 +267,16 @@ impl<V: Clone> Store<V> {
         for (name, entry) in self.used_rows() {
             let Row { watermark, version, .. } = self.machine.row(entry.id);
             backup.rows.push(StoredRow {
-                name: name.clone(),
+                name: name.to_owned(),
                 value: entry.value.clone(),
                 watermark,
                 version,
                 operation: counts_operations.then(|| self.machine.last_operation(entry.id)),
             });
         }
-        for (key, entry) in &self.keys {
-            let KeyEntry { row, value, .. } = entry.clone();
-            backup.recorded.push(RecordedWrite { key: key.clone(), row, value });
+        for (key, entry) in self.keys.iter() {
+            let KeyEntry { row, value } = entry.clone();
+            backup.recorded.push(RecordedWrite { key: key.to_owned(), row, value });
         }
         backup
     }
@@ -294,11 +296,12 @@ impl<V: Clone> Store<V> {
     }
 
     fn load(&mut self, backup: &StoreBackup<V>, keeps_watermarks: bool) {
-        for entry in self.rows.values_mut() {
+        let own_rows = self.rows.entries_mut();
+        // The machine's maps are sorted vectors, so filling them in the order of the ids takes linear time.
+        let mut by_id = vec![None; own_rows.len() + backup.rows.len()];
+        for entry in own_rows {
             entry.value = None;
         }
-        // The machine's maps are sorted vectors, so filling them in the order of the ids takes linear time.
-        let mut by_id = vec![None; self.rows.len() + backup.rows.len()];
         for row in &backup.rows {
             let entry = self.add_row(&row.name);
             entry.value.clone_from(&row.value);
@@ -314,11 +317,10 @@ impl<V: Clone> Store<V> {
             image.add_row(id, Row { value, watermark, version, ..Row::default() }, operation);
         }
 
-        self.keys.clear();
+        self.keys = Named::new();
         for RecordedWrite { key, row, value } in &backup.recorded {
-            let id = self.key_id(key);
-            image.add_key(id, self.add_row(row).id);
-            self.keys.insert(key.clone(), KeyEntry { id, row: row.clone(), value: value.clone() });
+            image.add_key(KeyId(self.keys.id(key)), self.add_row(row).id);
+            self.keys.get_or_add(key, |_| KeyEntry { row: row.clone(), value: value.clone() });
         }
         self.machine.restore(image, keeps_watermarks);
     }
@@ -333,16 +335,16 @@ impl<V: Clone> Store<V> {
         let offer = self.for_machine(request, read)?;
         let accepted = self.machine.write(&offer)?;
 
-        if let (Some(key), Some(id)) = (request.key, offer.key) {
+        if let Some(key) = request.key
+            && self.machine.has_recorded(&offer)
+        {
+            let first_write = |_| KeyEntry { row: request.row.to_owned(), value: value.clone() };
+            let recorded = self.keys.get_or_add(key, first_write);
             if accepted.replayed {
-                return Ok(Written::Replayed(self.keys[key].value.clone()));
-            }
-            if self.machine.has_recorded(&offer) {
-                let entry = KeyEntry { id, row: request.row.to_owned(), value: value.clone() };
-                self.keys.insert(key.to_owned(), entry);
+                return Ok(Written::Replayed(recorded.value.clone()));
             }
         }
-        self.set_value(request.row, value.clone());
+        self.add_row(request.row).value = Some(value.clone());
         Ok(Written::Applied(value))
     }
 
@@ -357,7 +359,7 @@ impl<V: Clone> Store<V> {
             value: STORED_VALUE,
             token: request.token,
             operation: request.operation,
-            key: request.key.map(|key| self.key_id(key)),
+            key: request.key.map(|key| KeyId(self.keys.id(key))),
             read,
             ..WriteRequest::default()
         })
@@ -375,37 +377,24 @@ impl<V: Clone> Store<V> {
 
     /// Among named rows, a request without a name is a slip, and no row's watermark would stop it.
     fn check_name(&self, row: &str) -> Result<(), Reason> {
-        if row.is_empty() && self.rows.keys().any(|name| !name.is_empty()) {
+        if row.is_empty() && self.rows.iter().any(|(name, _)| !name.is_empty()) {
             return Err(Reason::NoRow);
         }
         Ok(())
     }
 
-    fn used_rows(&self) -> impl Iterator<Item = (&String, &RowEntry<V>)> {
+    fn used_rows(&self) -> impl Iterator<Item = (&str, &RowEntry<V>)> {
         self.rows.iter().filter(|(_, entry)| {
             entry.value.is_some() || self.machine.row(entry.id).watermark.is_some()
         })
     }
 
-    /// A new name has the next id, but keeps it only once a request is accepted. So rejections take no memory.
+    /// A new row is added only once a request is accepted, so rejections take no memory.
     fn row_id(&self, row: &str) -> RowId {
-        self.rows.get(row).map_or_else(|| RowId(next_id(self.rows.len())), |entry| entry.id)
-    }
-
-    fn key_id(&self, key: &str) -> KeyId {
-        self.keys.get(key).map_or_else(|| KeyId(next_id(self.keys.len())), |entry| entry.id)
+        RowId(self.rows.id(row))
     }
 
     fn add_row(&mut self, row: &str) -> &mut RowEntry<V> {
-        let id = RowId(next_id(self.rows.len()));
-        self.rows.entry(row.to_owned()).or_insert(RowEntry { id, value: None })
+        self.rows.get_or_add(row, |id| RowEntry { id: RowId(id), value: None })
     }
-
-    fn set_value(&mut self, row: &str, value: V) {
-        self.add_row(row).value = Some(value);
-    }
-}
-
-fn next_id(count: usize) -> u32 {
-    u32::try_from(count).expect("memory runs out before 2^32 names")
 }

@@ -200,7 +200,11 @@ export function leaseManagerClass(guard: Guard) {
           readAcquireRequest,
         );
         const answer = raw.acquire(lock, client, now, lease, clientClock);
-        if (Array.isArray(answer)) return { granted: true, ...leaseOf(lock, client, answer) };
+        if (Array.isArray(answer)) {
+          // A literal is quicker than spreading `leaseOf`, and this is the most frequent answer.
+          const [token, number, manager, grantedAt, expiresAt] = answer;
+          return { granted: true, lock, holder: client, token, number, manager, grantedAt, expiresAt };
+        }
         if (answer instanceof Error) throw answer;
         return { granted: false, ...answer };
       });

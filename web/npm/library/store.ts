@@ -53,7 +53,7 @@ function readRaise(given: check.Given) {
 }
 
 function checkRows(rows: unknown, argument: string): [row: string, value: unknown][] {
-  return check.object(rows, argument, '{ price: 100 }', (given) => {
+  return check.object(rows, argument, "{ price: 100 }", (given) => {
     if (given instanceof Map) {
       throw badArgument(argument, {
         zh: `${argument}必须是普通对象，不能是Map：请用Object.fromEntries转换`,

@@ -66,11 +66,11 @@ const calls = fc.oneof(
   call("store.restore", 1),
   call("store.restoreKeepingWatermarks", 1),
 );
-const policy = pick(..."any greater greater-or-equal operation keyed key-once holder version content absent".split(" "));
-const stories = fc.sample(fc.record({ policy, calls: fc.array(calls, { minLength: 80, maxLength: 80 }) }), {
-  seed: 41,
-  numRuns: 200,
-});
+const policy = pick(
+  ..."any greater greater-or-equal operation keyed key-once holder version content absent".split(" "),
+);
+const story = fc.record({ policy, calls: fc.array(calls, { minLength: 80, maxLength: 80 }) });
+const stories = await fc.sample(story, { seed: 41, numRuns: 200 });
 
 /** Writes a call's times, tokens and sources as serde does. */
 function forRust(key, part) {

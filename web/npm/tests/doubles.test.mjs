@@ -18,7 +18,10 @@ function manager(settings = { lease: 10_000 }, options = {}) {
 test("a nightly job has one holder on each of 30 nights", () => {
   const locks = manager();
   for (let night = 0; night < 30; night++) {
-    assert.deepEqual(["A", "B"].map((client) => locks.acquire(ask(client)).granted), [true, false]);
+    assert.deepEqual(
+      ["A", "B"].map((client) => locks.acquire(ask(client)).granted),
+      [true, false],
+    );
     locks.advance(24 * HOUR);
   }
 });
@@ -119,7 +122,17 @@ test("each value comes back as it was written, and no change to a copy reaches t
   }
   const cyclic = { list: [] };
   cyclic.list.push(cyclic);
-  for (const value of [null, false, 0, "", Number.NaN, new Date(0), new Map([[1, new Set([2])]]), new Money(), cyclic]) {
+  for (const value of [
+    null,
+    false,
+    0,
+    "",
+    Number.NaN,
+    new Date(0),
+    new Map([[1, new Set([2])]]),
+    new Money(),
+    cyclic,
+  ]) {
     const store = new FencedStore("content", { rows: { a: value } });
     const read = store.row("a");
     assert.deepEqual(read.value, value);

@@ -133,7 +133,7 @@ test("types and values are the same list, and nothing of the module is left out"
   const offered = Object.keys(await load(folder, "index.js")).sort();
   const declared = [...file("index.d.ts").matchAll(/^export (?:function|class) (\w+)/gm)];
   assert.deepEqual(declared.map(([, name]) => name).sort(), offered);
-  const inner = ["default", "initSync", "recover", "runWithoutLongLists", "start"];
+  const inner = ["RawLockBackup", "RawStoreBackup", "default", "initSync", "recover", "runWithoutLongLists", "start"];
   const made = Object.keys(await load(folder, "fencelab.js")).filter((it) => !inner.includes(it));
   assert.deepEqual([...made.map((name) => name.replace(/^Raw/, "")), "toJSON"].sort(), offered);
   assert.deepEqual(Object.keys(await load(folder, "slim.js")).sort(), [...offered, "init", "initSync"].sort());

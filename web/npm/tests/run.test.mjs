@@ -63,7 +63,7 @@ test("names come through in any script", () => {
   const raised = it.events.find(({ kind }) => kind === "raised");
   assert.deepEqual([raised.client, raised.store, raised.row], ["A", "库", "账户"]);
   const change = raised.changes.find(({ kind }) => kind === "row");
-  assert.deepEqual(change.state, row({ watermark: 2n ** 53n + 1n }));
+  assert.deepEqual(change.state, row({ watermark: 2n ** 53n + 1n, isNull: false, write: 0 }));
 });
 
 test("tokens are exact up to their 64th bit", () => {

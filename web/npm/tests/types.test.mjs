@@ -64,7 +64,7 @@ const machines = () => {
     ...stores.flatMap((store) => tokens.flatMap((token) => [
       ["WouldAccept", store.check({ token })],
       ["Written", store.write({ token, value: "x" })],
-      ["Row", store.row()],
+      ["StoreRow", store.row()],
       ["FencedStoreState", store.state],
       ["Raised", store.raise({ token: token ?? 1n })],
     ])),
@@ -94,7 +94,7 @@ test("results have the types that are declared", () => {
 test("this test would notice", () => {
   const right = row({ watermark: 1n });
   const mistakes = [{ ...right, extra: 1 }, { ...right, watermark: 1 }, { value: "x", version: 1 }];
-  const said = check([right, ...mistakes].map((it) => ["Row", it])).trim().split("\n");
+  const said = check([right, ...mistakes].map((it) => ["StoreRow", it])).trim().split("\n");
   const places = said.map((line) => line.match(/results\.ts\((\d+),/)?.[1]);
   // The import stands in line 1, and the row without a mistake in line 2.
   assert.deepEqual(places, ["3", "4", "5"]);

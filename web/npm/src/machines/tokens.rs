@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 #[derive(Default)]
 pub struct RawTokenGenerator {
     generator: TokenGenerator,
-    locks: BTreeMap<String, LockId>,
+    locks: BTreeMap<String, u32>,
 }
 
 #[wasm_bindgen]
@@ -24,7 +24,7 @@ impl RawTokenGenerator {
 
     #[wasm_bindgen(js_name = setSource)]
     pub fn set_source(&mut self, lock: &str, kind: &str, first: Option<u64>, ahead: Option<u32>) {
-        let lock = self.id(lock);
+        let lock = self.add(lock);
         self.generator.set_source(lock, source(kind, first, ahead));
     }
 
@@ -34,20 +34,19 @@ impl RawTokenGenerator {
         let options = LockOptions { width, ..LockOptions::default() };
         options.check().map_err(|error| wrong("width.bits", &error))?;
 
-        let lock = self.id(lock);
+        let lock = self.add(lock);
         self.generator.set_width(lock, width);
         Ok(())
     }
 
     pub fn mint(&mut self, lock: &str, client_clock: f64) -> Option<u64> {
-        let lock = self.id(lock);
+        let lock = self.add(lock);
         self.generator.mint(lock, duration(client_clock)).map(|token| token.0)
     }
 
     #[wasm_bindgen(js_name = nextToken)]
     pub fn next_token(&self, lock: &str) -> Option<u64> {
-        let lock = self.locks.get(lock).copied().unwrap_or_else(|| self.unused_id());
-        self.generator.next_token(lock).map(|token| token.0)
+        self.generator.next_token(self.id(lock)).map(|token| token.0)
     }
 
     pub fn locks(&self) -> Vec<String> {
@@ -56,13 +55,16 @@ impl RawTokenGenerator {
 }
 
 impl RawTokenGenerator {
-    fn unused_id(&self) -> LockId {
-        LockId(self.locks.len().try_into().unwrap_throw())
+    /// An unknown lock has the next id.
+    fn id(&self, lock: &str) -> LockId {
+        let next = self.locks.len().try_into().unwrap_throw();
+        LockId(self.locks.get(lock).copied().unwrap_or(next))
     }
 
-    fn id(&mut self, lock: &str) -> LockId {
-        let unused = self.unused_id();
-        *self.locks.entry(lock.to_owned()).or_insert(unused)
+    fn add(&mut self, lock: &str) -> LockId {
+        let id = self.id(lock);
+        self.locks.insert(lock.to_owned(), id.0);
+        id
     }
 }
 
