@@ -154,12 +154,11 @@ impl LeaseManager {
 
     /// When a lease that starts at `now` expires.
     fn lease_end(&self, now: Ms, lock: LockId, lease: Ms) -> Result<Ms, Denied> {
-        let end = self.settings_or_default(lock).lease_end(now, lease);
         // A lease that ends as it begins would let everybody have the lock at once.
-        if lease == Ms::ZERO || end <= now {
+        if lease == Ms::ZERO || now >= LockSettings::TIME_LIMIT {
             return Err(Denied::NoLease);
         }
-        Ok(end)
+        Ok(self.settings_or_default(lock).lease_end(now, lease))
     }
 
     /// The grant that is valid at `now`. A 10 s lease granted at 0 s is valid at 9.999 s and

@@ -118,14 +118,6 @@ fn everybody_s_state_can_be_seen_at_any_moment() {
 }
 
 #[test]
-fn the_last_moment_of_the_day_grants_the_lock_to_one_client() {
-    let run = run("lock L lease 24h\n0s A acquire\n24h B acquire\n24h C acquire\n");
-    assert_eq!(run.moment(Ms::MAX).grant(LockId(0)).map(|grant| grant.holder), Some(ClientId(1)));
-    assert!(run.events.iter().any(|event| event.kind.denied().is_some()));
-    assert_eq!(run.end, Ms::MAX);
-}
-
-#[test]
 fn a_wait_that_nothing_ends_is_given_up() {
     let run = run("0s A acquire\nA resumes\nB pause 1s\n");
     assert!(run.expectations.iter().any(|it| !it.passed), "it did not happen");

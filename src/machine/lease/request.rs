@@ -80,7 +80,8 @@ pub enum Denied {
     NoMajority,
     /// The client can't reach the lock service. The client reports this, not the service.
     Unreachable,
-    /// The lease would last for 0 ms, as when neither the lock nor the request has a length.
+    /// The lease would last for 0 ms: neither the lock nor the request has a length, or time has reached
+    /// [its limit](super::LockSettings::TIME_LIMIT).
     // A timeline's lock always has one.
     #[cfg_attr(feature = "typescript", ts(skip))]
     NoLease,

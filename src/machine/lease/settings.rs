@@ -34,13 +34,14 @@ pub struct LockSettings {
     /// On how many nodes the lock is, if a majority of them grants it, as in Redlock. Such a lock has
     /// no tokens. 0 for an ordinary lock.
     pub nodes: u32,
-    /// The moment at which the driver's time stops, such as the end of a timeline's day. A lease ends
-    /// by then, and one that begins then never ends.
-    pub time_limit: Ms,
+    /// For the simulator, whose last moment, [`Ms::MAX`], stands for all later time. Every lease and every
+    /// lock delay ends by then, so there a lease has ended before the next request.
+    #[doc(hidden)]
+    pub ends_with_day: bool,
 }
 
 impl LockSettings {
-    /// The last moment that [`Ms`] can hold, after 49 days.
+    /// The last moment that [`Ms`] can hold, after 49 days. Leases end by then, and no more are granted.
     pub const TIME_LIMIT: Ms = Ms(Ms::FOREVER.0 - 1);
 
     /// Settings with this lease and token source, and correct defaults for the rest.
@@ -57,13 +58,13 @@ impl LockSettings {
             regrants_same_token: false,
             clock: Clock::default(),
             nodes: 0,
-            time_limit: Self::TIME_LIMIT,
+            ends_with_day: false,
         }
     }
 
     /// The true time at which a lease of this length expires, if it starts at `now`.
     pub(super) fn lease_end(&self, now: Ms, lease: Ms) -> Ms {
-        if lease == Ms::FOREVER || now >= self.time_limit {
+        if lease == Ms::FOREVER {
             return Ms::FOREVER;
         }
         self.after(now, self.clock.true_ms(lease))
@@ -71,7 +72,8 @@ impl LockSettings {
 
     /// The time that is `ms` later than `now`, up to the limit.
     pub(super) fn after(&self, now: Ms, ms: u64) -> Ms {
-        u32::try_from(u64::from(now.0) + ms).map_or(Ms::FOREVER, Ms).min(self.time_limit)
+        let limit = if self.ends_with_day { Ms::MAX } else { Self::TIME_LIMIT };
+        u32::try_from(u64::from(now.0) + ms).map_or(limit, Ms).min(limit)
     }
 }
 

@@ -37,13 +37,11 @@ fn a_lock_without_a_lease_is_granted_to_nobody() {
 
 #[test]
 fn no_time_lets_two_clients_hold_the_lock() {
-    for limit in [Ms::MAX, LockSettings::TIME_LIMIT] {
-        for now in [limit.0 - 1, limit.0, limit.0 + 1] {
-            let mut manager = with(|settings| settings.time_limit = limit);
-            let first = grant(&mut manager, now, A);
-            assert_eq!(first.is_ok(), Ms(now) != Ms::FOREVER);
-            assert!(grant(&mut manager, now, B).is_err(), "at {now}");
-        }
+    let limit = LockSettings::TIME_LIMIT.0;
+    for now in [Ms::MAX.0 - 1, Ms::MAX.0, Ms::MAX.0 + 1, limit - 1, limit, u32::MAX] {
+        let mut manager = manager();
+        assert_eq!(grant(&mut manager, now, A).is_ok(), now < limit, "at {now}");
+        assert!(grant(&mut manager, now, B).is_err(), "at {now}");
     }
 }
 

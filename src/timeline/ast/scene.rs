@@ -81,7 +81,7 @@ impl LockSpec {
             regrants_same_token: self.regrants_same_token,
             clock: self.clock,
             nodes: self.nodes,
-            time_limit: Ms::MAX,
+            ends_with_day: true,
         }
     }
 }
