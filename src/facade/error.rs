@@ -76,8 +76,8 @@ impl LockError {
                 say!(lang, zh: "令牌已经用完", en: "the lock's counter has run out of tokens")
             }
             Self::NoLease => say!(lang,
-                zh: "这把锁没有租约长度：请在请求里写明，或者先用define设置",
-                en: "this lock has no lease length: name one in the request, or set one with define"),
+                zh: "这把锁没有租约长度：请在请求里、define里，或者创建锁服务时写明",
+                en: "this lock has no lease length: name one in the request, in define, or when you create the lock service"),
             Self::UnknownLock(lock) => say!(lang,
                 zh: "没有叫“{lock}”的锁：请先用define定义",
                 en: "there is no lock \"{lock}\": define it first"),
@@ -93,9 +93,14 @@ impl LockError {
             Self::TimeLimit => say!(lang,
                 zh: "时间最多到一亿天（8.64e15 ms）",
                 en: "time ends after 100 million days (8.64e15 ms)"),
+            Self::InvalidLease(lease) if !lease.subsec_nanos().is_multiple_of(1_000_000) => {
+                say!(lang,
+                zh: "租约必须是整数毫秒：请先取整",
+                en: "a lease lasts whole milliseconds: round it first")
+            }
             Self::InvalidLease(_) => say!(lang,
-                zh: "租约必须是1 ms到45天之间的整数毫秒，或者永不过期（Lease::FOREVER，JavaScript里是Infinity）",
-                en: "a lease lasts whole milliseconds from 1 ms to 45 days, or for ever (Lease::FOREVER, or Infinity in JavaScript)"),
+                zh: "租约必须是1 ms到45天，或者永不过期（Lease::FOREVER，JavaScript里是Infinity）",
+                en: "a lease lasts from 1 ms to 45 days, or for ever (Lease::FOREVER, or Infinity in JavaScript)"),
             Self::InvalidLockDelay(_) => say!(lang,
                 zh: "锁延迟必须是整数毫秒，最长24小时",
                 en: "a lock delay lasts whole milliseconds, up to 24 hours"),

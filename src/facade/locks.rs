@@ -137,7 +137,8 @@ impl LockService {
     }
 
     /// A handle whose calls are made at this later time. A request moves the service's time there,
-    /// while a question, such as [`holder`](Self::holder), changes nothing.
+    /// while a question, such as [`holder`](Self::holder), changes nothing. Once the service has passed that
+    /// time, the handle is like any other.
     ///
     /// # Errors
     /// [`LockError::TimeWentBack`] if that time has passed, and [`LockError::TimeLimit`].

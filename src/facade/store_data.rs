@@ -72,8 +72,11 @@ impl<V> Written<V> {
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(bound(serialize = "V: serde::Serialize")))]
+#[cfg_attr(feature = "serde", serde(bound(deserialize = "V: serde::Deserialize<'de>")))]
 pub struct Versioned<V> {
     /// The value, if the row had one.
+    #[cfg_attr(feature = "serde", serde(with = "as_list"))]
     pub value: Option<V>,
     /// How often the row had been written.
     pub version: u32,
@@ -104,17 +107,19 @@ pub struct StoreBackup<V> {
 /// A row with all that its store knows of it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", serde(bound(serialize = "V: serde::Serialize")))]
+#[cfg_attr(feature = "serde", serde(bound(deserialize = "V: serde::Deserialize<'de>")))]
 pub struct StoredRow<V> {
     /// The name of the row.
     pub name: String,
     /// The value, unless the row has only been raised.
+    #[cfg_attr(feature = "serde", serde(with = "as_list"))]
     pub value: Option<V>,
     /// The highest token that the row has seen.
     pub watermark: Option<Token>,
     /// How often the row has been written.
     pub version: u32,
     /// Under [`Policy::Operation`](crate::Policy::Operation), the latest operation with that token. After a raise, it's 0.
-    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
     pub operation: Option<u32>,
 }
 
@@ -128,4 +133,23 @@ pub struct RecordedWrite<V> {
     pub row: String,
     /// The value that it wrote.
     pub value: V,
+}
+
+/// Serialises a row's value as a list of at most one, because JSON can't tell a value of `null` from none.
+#[cfg(feature = "serde")]
+mod as_list {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    pub fn serialize<V: Serialize, S: Serializer>(
+        value: &Option<V>,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(value)
+    }
+
+    pub fn deserialize<'de, V: Deserialize<'de>, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Option<V>, D::Error> {
+        Ok(Vec::deserialize(deserializer)?.pop())
+    }
 }

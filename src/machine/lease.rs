@@ -61,7 +61,8 @@ use std::collections::VecDeque;
 ///
 /// The machine has no clock, so it can't notice a time that goes backward. It knows a holder by its id, so
 /// call [`check_grant`](Self::check_grant) before a renewal or a release that may be late.
-/// [`LockService`](crate::LockService) does both for you, and has names in place of ids.
+/// [`LockService`](crate::LockService) does both for you, has names in place of ids, and goes on beyond
+/// the 49 days that [`Ms`] can count.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaseManager {
     locks: LiteMap<LockId, Lock>,
@@ -130,6 +131,7 @@ impl LeaseManager {
         let grant = self.check(now, client, lock)?;
 
         self.lock_mut(lock).grant = None;
+        // If tokens are positions in a log, the release takes one too.
         self.tokens.log_entry(lock);
         self.delete_on_nodes(now, lock, |number| number == grant.number);
         Ok(grant)
@@ -140,8 +142,11 @@ impl LeaseManager {
         let AcquireRequest { now, client, lock, lease, .. } = request;
         let lease = lease.unwrap_or(self.settings_or_default(lock).lease);
         let expires_at = self.lease_end(now, lock, lease)?;
+        // The grant's own number always goes up, so that a run can show when the tokens don't.
         let number = self.grants + 1;
+        // Only a lock on several nodes, as in Redlock, can fail here.
         self.acquire_on_nodes(now, lock, number, expires_at)?;
+        // An ordinary lock takes the next number of its counter. Some others have no token.
         let token = self.token_for(&request, drawn)?;
 
         let grant = Grant { holder: client, token, number, granted_at: now, expires_at };
@@ -209,7 +214,7 @@ impl LeaseManager {
 struct Lock {
     settings: LockSettings,
     grant: Option<Grant>,
-    /// The last holder and its token.
+    /// The last holder and its token, for a lock that hands that token out again.
     last: Option<(ClientId, Option<Token>)>,
     /// When the lock delay ends.
     free_from: Ms,
@@ -232,7 +237,8 @@ impl Lock {
 
     /// When the lock delay ends if this grant expires.
     fn delay_end_after(&self, grant: Grant) -> Ms {
-        self.settings.after(grant.expires_at, self.settings.lock_delay.0.into())
+        let delay_ms = u64::from(self.settings.lock_delay.0);
+        self.settings.time_after(grant.expires_at, delay_ms)
     }
 }
 

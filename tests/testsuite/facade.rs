@@ -360,12 +360,26 @@ fn a_failed_test_can_print_both_by_their_names() -> TestResult {
 }
 
 #[test]
+#[cfg(feature = "serde")]
+fn a_backup_in_json_tells_a_value_of_null_from_none() -> TestResult {
+    let mut store = Store::new(Policy::Keyed).with_row("null", None).with_row("one", Some(1));
+    store.raise("none", Token(41))?;
+
+    let mut loaded = Store::new(Policy::Keyed);
+    loaded.restore(&serde_json::from_str(&serde_json::to_string(&store.backup())?)?);
+    assert_eq!(loaded, store);
+    assert_eq!([loaded.get("null"), loaded.get("none")], [Some(&None), None]);
+    Ok(())
+}
+
+#[test]
 fn equality_sees_the_state() -> TestResult {
     let (locks, other) = (service(), service());
     let lease = locks.acquire("L", "A")?;
     assert_ne!(locks, other);
     other.acquire("L", "A")?;
     assert_eq!(locks, other);
+    assert_eq!(locks.backup(), other.backup());
     assert_eq!(other.release(&lease), Err(LockError::NotHolder), "the lease is the first one's");
 
     let stored = |value, operation| -> Result<_, Reason> {

@@ -67,11 +67,11 @@ impl LockSettings {
         if lease == Ms::FOREVER {
             return Ms::FOREVER;
         }
-        self.after(now, self.clock.true_ms(lease))
+        self.time_after(now, self.clock.true_ms(lease))
     }
 
     /// The time that is `ms` later than `now`, up to the limit.
-    pub(super) fn after(&self, now: Ms, ms: u64) -> Ms {
+    pub(super) fn time_after(&self, now: Ms, ms: u64) -> Ms {
         let limit = if self.ends_with_day { Ms::MAX } else { Self::TIME_LIMIT };
         u32::try_from(u64::from(now.0) + ms).map_or(limit, Ms).min(limit)
     }

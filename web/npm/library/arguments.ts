@@ -1,6 +1,5 @@
 // Checks that the arguments of the three classes can be converted for Rust, which checks their limits. Nothing is
 // coerced: a wrong argument is an error that names it, and says what would be right.
-import { cloneDeep } from "es-toolkit";
 import type { Words } from "fencelab/index";
 import { badArgument } from "./errors";
 
@@ -75,12 +74,6 @@ export function time(value: unknown, argument: string): number {
 export function callable(value: unknown, argument: string): () => unknown {
   if (typeof value === "function") return value as () => unknown;
   throw mustBe(argument, { zh: "函数（比如() => Date.now()）", en: "a function, such as () => Date.now()" }, value);
-}
-
-/** A copy of a row's value, so that the caller's later changes don't reach the store. `undefined` stands for no value. */
-export function rowValue(value: unknown, argument: string): unknown {
-  if (value !== undefined) return cloneDeep(value);
-  throw mustBe(argument, { zh: "一个值（比如null）", en: "a value, such as null" }, value);
 }
 
 export function boolean(value: unknown, argument: string): boolean {

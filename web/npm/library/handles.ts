@@ -55,9 +55,11 @@ export class Handles<Name extends string, Raw extends { free(): void }, RawBacku
     if (raw && generation === this.#guard.generation && !this.#guard.isBusy) this.#guard.call(() => raw.free());
   }
 
-  /** Returns a handle for this copy of an object. */
-  addBackup(raw: RawBackup): { readonly backupOf: Name } {
-    const backup = Object.freeze({ backupOf: this.#name });
+  /** Returns a handle for this copy of an object. `describe` says what equality is to see of it. */
+  addBackup(raw: RawBackup, describe: (raw: RawBackup) => object): { readonly backupOf: Name } {
+    const backup = { backupOf: this.#name };
+    const get = (): object => this.#guard.call(() => describe(this.findBackup(backup)));
+    Object.freeze(Object.defineProperty(backup, "state", { get, enumerable: true }));
     this.#backups.set(backup, { raw, generation: this.#guard.generation });
     return backup;
   }

@@ -161,6 +161,12 @@ export function leaseManagerClass(guard: Guard) {
     });
   }
 
+  function locksIn(backup: RawLockBackup): Api.LockState[] {
+    const restored = new guard.glue.RawLeaseManager();
+    restored.restore(backup);
+    return restored.locks();
+  }
+
   class LeaseManager implements Omit<Api.LeaseManager, typeof Symbol.dispose> {
     constructor(options: Api.LeaseManagerOptions = {}) {
       handles.attach(this, () => {
@@ -238,7 +244,7 @@ export function leaseManagerClass(guard: Guard) {
     }
 
     backup(): Api.LockBackup {
-      return use(this, "backup", (raw) => handles.addBackup(raw.backup()));
+      return use(this, "backup", (raw) => handles.addBackup(raw.backup(), locksIn));
     }
 
     restore(backup: Api.LockBackup): void {

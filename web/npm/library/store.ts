@@ -7,6 +7,7 @@ import { badArgument } from "./errors";
 import type { Guard } from "./guard";
 import { Handles } from "./handles";
 import { machineClass } from "./machine";
+import { copyValue } from "./values";
 
 const POLICIES: Record<Api.Policy, true> = {
   any: true,
@@ -27,7 +28,7 @@ const RAISE_KEYS = ["row", "token"];
 function checkRead(read: unknown, argument: string) {
   return check.object(read, argument, "store.row()", (given) => ({
     version: check.optional(given["version"], `${argument}.version`, check.whole) ?? 0,
-    value: check.optional(given["value"], `${argument}.value`, check.rowValue),
+    value: check.optional(given["value"], `${argument}.value`, copyValue),
   }));
 }
 
@@ -35,7 +36,7 @@ function checkRead(read: unknown, argument: string) {
 function readWrite(given: check.Given) {
   check.only(given, "request", WRITE_KEYS);
   return {
-    value: check.optional(given["value"], "request.value", check.rowValue),
+    value: check.optional(given["value"], "request.value", copyValue),
     row: check.optional(given["row"], "request.row", check.name) ?? "",
     token: check.optional(given["token"], "request.token", check.token),
     operation: check.optional(given["operation"], "request.operation", check.whole),
@@ -62,7 +63,7 @@ function checkRows(rows: unknown, argument: string): [row: string, value: unknow
     }
     const rowAndValue = (row: string): [string, unknown] => [
       check.name(row, argument),
-      check.rowValue(given[row], `${argument}.${row}`),
+      copyValue(given[row], `${argument}.${row}`),
     ];
     return Object.keys(given).map(rowAndValue);
   });
@@ -80,6 +81,21 @@ function readKeepWatermarks(given: check.Given): boolean {
 
 function rowOf([value, watermark, version]: RowParts): Api.StoreRow<unknown> {
   return { value: cloneDeep(value), watermark, version };
+}
+
+/** Rust's `StoreBackup`, as serde writes it. */
+interface Contents {
+  rows: { name: string; value: [unknown?]; watermark: bigint | undefined; version: number; operation?: number }[];
+  recorded: Api.FencedStoreState<unknown>["recorded"];
+}
+
+function contentsOf(backup: RawStoreBackup): Omit<Api.FencedStoreState<unknown>, "policy"> {
+  const contents: Contents = backup.contents();
+  const rows = contents.rows.map(({ name, value: [value], watermark, version, operation }) => {
+    const row = { name, ...rowOf([value, watermark, version]) };
+    return operation === undefined ? row : { ...row, operation };
+  });
+  return { rows, keys: contents.recorded.map(({ key }) => key), recorded: cloneDeep(contents.recorded) };
 }
 
 /** Without a `value`, this only checks the request. */
@@ -114,15 +130,17 @@ export function fencedStoreClass(guard: Guard) {
 
     get state(): Api.FencedStoreState<unknown> {
       return handles.use(this, "state", (raw) => {
-        const { rows, recorded }: Api.FencedStoreState<unknown> = cloneDeep(raw.contents());
-        return { policy: raw.policy(), rows, keys: recorded.map(({ key }) => key), recorded };
+        const backup = raw.backup();
+        const contents = contentsOf(backup);
+        backup.free();
+        return { policy: raw.policy(), ...contents };
       });
     }
 
     write(request: Api.StoreWrite<unknown>): Api.Written<unknown> {
       return handles.use(this, "write", (raw) => {
         const write = check.object(request, "request", "{ row, token, value }", readWrite);
-        const answer = send(raw, write, write.value ?? check.rowValue(write.value, "request.value"));
+        const answer = send(raw, write, write.value ?? copyValue(write.value, "request.value"));
         if (Array.isArray(answer)) return { accepted: true, row: rowOf(answer), replayed: false };
         if (answer !== true) return { accepted: false, ...answer };
 
@@ -156,7 +174,7 @@ export function fencedStoreClass(guard: Guard) {
     }
 
     backup(): Api.StoreBackup {
-      return handles.use(this, "backup", (raw) => handles.addBackup(raw.backup()));
+      return handles.use(this, "backup", (raw) => handles.addBackup(raw.backup(), contentsOf));
     }
 
     restore(backup: Api.StoreBackup, options: Api.RestoreOptions = {}): void {

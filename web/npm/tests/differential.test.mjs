@@ -79,6 +79,7 @@ function forRust(key, part) {
   if (TIMES.includes(key) && part !== undefined) {
     return { secs: BigInt(Math.floor(part)) / 1_000n, nanos: (part % 1_000) * 1e6 };
   }
+  if (key === "read" && part) return { ...part, value: part.value === undefined ? [] : [part.value] };
   if (key === "width" && part) return { bits: part.bits, at_end: part.atEnd };
   if (key !== "tokens" || !part) return part;
   if (part.kind === "sequence") return { sequence: { first: part.from, ahead: 32 } };
@@ -168,7 +169,8 @@ class World {
     if (call.method.startsWith("store.")) {
       assert.deepEqual(comparable(this.callStore(call)), comparable(expected));
       const { rows, recorded } = this.store.state;
-      assert.deepEqual(comparable({ rows, recorded }), comparable(state));
+      assert.deepEqual(comparable(recorded), state.recorded);
+      assert.deepEqual(comparable(rows), comparable(state.rows.map((row) => ({ ...row, value: row.value[0] }))));
       return expected.Err?.kind;
     }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { imported } from "./project.mjs";
-import { folder, load } from "./support.mjs";
+import { folder, load, refuses } from "./support.mjs";
 
 const { FencedStore, LeaseManager } = await load(folder, "index.js");
 const { reactive, ref } = (await imported("vue")).default;
@@ -114,6 +114,30 @@ test("equality sees all that changes an answer", () => {
   assert.notDeepEqual(locks, other);
   other.acquire(ask("A"));
   assert.deepEqual(locks, other);
+
+  assert.deepEqual(locks.backup(), other.backup());
+  assert.notDeepEqual(locks.backup(), manager().backup());
+  assert.deepEqual(store("keyed").backup(), store("keyed").backup());
+  assert.notDeepEqual(store("keyed").backup(), store("keyed", { value: 2 }).backup());
+});
+
+test("a value that can't be copied is refused", () => {
+  class Money {
+    #cents = 5;
+
+    get cents() {
+      return this.#cents;
+    }
+  }
+  class Euros extends Money {}
+  const store = new FencedStore("any");
+  for (const value of [new Money(), { prices: new Map([[1, [new Euros()]]]) }]) {
+    assert.match(
+      refuses("request.value", () => store.write({ value })),
+      /#private fields/,
+    );
+  }
+  assert.equal(store.row().version, 0);
 });
 
 test("each value comes back as it was written, and no change to a copy reaches the store", () => {

@@ -81,7 +81,7 @@ test("a lock needs a lease length from somewhere", () => {
   const locks = manager();
   assert.match(
     refuses("request.lease", () => locks.acquire({ lock: "M", client: "A", now: 0 })),
-    /name one in the request, or set one with define/,
+    /name one in the request, in define, or/,
   );
 });
 

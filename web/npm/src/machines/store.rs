@@ -78,6 +78,14 @@ fn or_undefined(value: Option<Value>) -> JsValue {
 #[cfg_attr(not(feature = "package"), wasm_bindgen)]
 pub struct RawStoreBackup(StoreBackup<Value>);
 
+#[wasm_bindgen]
+impl RawStoreBackup {
+    /// The rows and the recorded writes.
+    pub fn contents(&self) -> Outcome {
+        plain(&self.0)
+    }
+}
+
 /// A request without a row is about the row with the empty name, as in a timeline.
 #[cfg_attr(feature = "package", wasm_bindgen(skip_typescript))]
 #[cfg_attr(not(feature = "package"), wasm_bindgen)]
@@ -146,11 +154,6 @@ impl RawFencedStore {
 
     pub fn recorded(&self, key: &str) -> JsValue {
         or_undefined(self.0.recorded(key).cloned())
-    }
-
-    /// The rows and the recorded writes.
-    pub fn contents(&self) -> Outcome {
-        plain(&self.0.backup())
     }
 
     pub fn backup(&self) -> RawStoreBackup {
