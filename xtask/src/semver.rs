@@ -9,7 +9,7 @@ use crate::{
 const VERSION: &str = "0.52.0";
 
 /// The last release, or a later commit that changed the API on purpose. Then the changelog has the upgrade step.
-const BASELINE: &str = "887b4642fcbeb983fc9c07d8dc6a3ef67e31810b";
+const BASELINE: &str = "01ebb961f27f6150ea4d8a39062542256ee401c0";
 
 /// Fails at any change that could stop a program from compiling.
 pub fn check() -> Outcome {
