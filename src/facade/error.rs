@@ -82,8 +82,8 @@ impl LockError {
                 zh: "没有叫“{lock}”的锁：请先用define定义",
                 en: "there is no lock \"{lock}\": define it first"),
             Self::Ambiguous => say!(lang,
-                zh: "这个客户端还有一个没释放的旧租约，只凭名字分不清是哪一个：请传入acquire返回的租约",
-                en: "this client has an earlier lease that it never released, so its name could mean either: pass the lease that acquire returned"),
+                zh: "这个客户端还有另一个没释放的租约（也可能是恢复备份带回的），只凭名字分不清是哪一个：请传入acquire返回的租约",
+                en: "this client has another lease that it never released, or that a restore brought back, so its name could mean either: pass the lease that acquire returned"),
             Self::TimeWentBack { now } => {
                 let now = millis(*now);
                 say!(lang,

@@ -53,6 +53,7 @@ pub struct LockBackup {
     pub(super) taken_at: Duration,
     /// Sorted by name. The machine's times in them count from `taken_at`.
     locks: Vec<SavedLock>,
+    uuids_minted: u64,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -311,7 +312,7 @@ impl LockTable {
                 lock_delay_end: self.machine.lock_delay_end(Ms::ZERO, lock.id),
             });
         }
-        LockBackup { taken_at: now, locks }
+        LockBackup { taken_at: now, locks, uuids_minted: self.machine.uuids_minted() }
     }
 
     pub(super) fn restore(&mut self, backup: &LockBackup) {
@@ -321,6 +322,7 @@ impl LockTable {
             unreleased.extend(lock.latest.take());
         }
 
+        self.machine.skip_uuids(backup.uuids_minted);
         for saved in &backup.locks {
             let (lock, machine) = self.add(&saved.name, saved.options);
             machine.restore(Ms::ZERO, lock.id, saved.image, 0);

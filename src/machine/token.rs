@@ -222,7 +222,7 @@ pub struct TokenGenerator {
     counters: LiteMap<LockId, Counter>,
     /// The counter shared by all locks that say `global`, once there is one.
     global: Option<Option<u64>>,
-    uuids_minted: u64,
+    pub(super) uuids_minted: u64,
 }
 
 impl TokenGenerator {

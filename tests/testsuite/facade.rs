@@ -275,6 +275,18 @@ fn a_restore_brings_back_a_holder_after_many_others() -> TestResult {
 }
 
 #[test]
+fn no_restore_repeats_a_uuid() -> TestResult {
+    let [old, new] = [(); 2].map(|()| service().token_source(TokenSource::Uuid));
+    let empty = old.backup();
+    let first = old.acquire("L", "A")?.token;
+    new.restore(&old.backup());
+    assert_ne!(new.acquire("M", "B")?.token, first);
+    old.restore(&empty);
+    assert_ne!(old.acquire("L", "B")?.token, first);
+    Ok(())
+}
+
+#[test]
 fn a_backup_moves_to_a_service_with_wider_tokens() -> TestResult {
     let narrow = service().tokens_from(255).token_bits(8, AtEnd::Refuse)?;
     let old = narrow.acquire("L", "A")?;

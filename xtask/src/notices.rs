@@ -62,11 +62,7 @@ fn generate() -> Outcome<[(&'static str, String); 3]> {
     let bindings = ["--package=fencelab-bindings", "--features=draw"];
     let bindings = [bindings, wasm::ELEMENT_PACKAGES].concat();
     package.extend(crates::linked(&bindings, &[WASM])?);
-    package.extend(
-        scripts
-            .into_iter()
-            .filter(|script| crate::npm::DEPENDENCIES.contains(&script.name.as_str())),
-    );
+    package.extend(scripts.into_iter().filter(|script| script.name == crate::npm::DEPENDENCY));
 
     // The command contains the site's scripts and modules.
     let mut command = site.clone();

@@ -8,10 +8,10 @@ use crate::{
 };
 use std::path::{Path, PathBuf};
 
-/// The one file of `package/` that has a dependency, so it's bundled instead of copied.
+/// The one file of the package that has a dependency, so it's bundled instead of copied.
 const INFLATE: &str = "inflate.js";
-/// The npm packages that this file and the library import.
-pub const DEPENDENCIES: [&str; 2] = ["es-toolkit", "fflate"];
+/// The npm package that it imports.
+pub const DEPENDENCY: &str = "fflate";
 
 const LIBRARY: &str = "web/npm/library/library.ts";
 

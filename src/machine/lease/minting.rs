@@ -53,6 +53,16 @@ impl LeaseManager {
         self.tokens.mint(lock, client_clock).ok_or(Denied::NoTokenLeft)
     }
 
+    /// How many UUIDs have been drawn.
+    pub(crate) fn uuids_minted(&self) -> u64 {
+        self.tokens.uuids_minted
+    }
+
+    /// Leaves out this many UUIDs, which another service has drawn: all draw the same ones.
+    pub(crate) fn skip_uuids(&mut self, minted: u64) {
+        self.tokens.uuids_minted = minted.max(self.tokens.uuids_minted);
+    }
+
     /// The token that the lock's counter has for the next grant. `None` if the counter has run out,
     /// and for UUIDs, clients' clocks and locks on several nodes, which have no counter.
     #[must_use]

@@ -1,5 +1,4 @@
 // The class `FencedStore`. `types/classes.d.ts` describes its calls.
-import { cloneDeep, isEqual } from "es-toolkit";
 import type * as Api from "fencelab/index";
 import type { RawFencedStore, RawStoreBackup, RowParts } from "fencelab/machines";
 import * as check from "./arguments";
@@ -7,7 +6,7 @@ import { badArgument } from "./errors";
 import type { Guard } from "./guard";
 import { Handles } from "./handles";
 import { machineClass } from "./machine";
-import { copyValue } from "./values";
+import { copyArgument, copyStored, isSameValue } from "./values";
 
 const POLICIES: Record<Api.Policy, true> = {
   any: true,
@@ -28,7 +27,7 @@ const RAISE_KEYS = ["row", "token"];
 function checkRead(read: unknown, argument: string) {
   return check.object(read, argument, "store.row()", (given) => ({
     version: check.optional(given["version"], `${argument}.version`, check.whole) ?? 0,
-    value: check.optional(given["value"], `${argument}.value`, copyValue),
+    value: check.optional(given["value"], `${argument}.value`, copyArgument),
   }));
 }
 
@@ -36,7 +35,7 @@ function checkRead(read: unknown, argument: string) {
 function readWrite(given: check.Given) {
   check.only(given, "request", WRITE_KEYS);
   return {
-    value: check.optional(given["value"], "request.value", copyValue),
+    value: check.optional(given["value"], "request.value", copyArgument),
     row: check.optional(given["row"], "request.row", check.name) ?? "",
     token: check.optional(given["token"], "request.token", check.token),
     operation: check.optional(given["operation"], "request.operation", check.whole),
@@ -63,7 +62,7 @@ function checkRows(rows: unknown, argument: string): [row: string, value: unknow
     }
     const rowAndValue = (row: string): [string, unknown] => [
       check.name(row, argument),
-      copyValue(given[row], `${argument}.${row}`),
+      copyArgument(given[row], `${argument}.${row}`),
     ];
     return Object.keys(given).map(rowAndValue);
   });
@@ -80,7 +79,7 @@ function readKeepWatermarks(given: check.Given): boolean {
 }
 
 function rowOf([value, watermark, version]: RowParts): Api.StoreRow<unknown> {
-  return { value: cloneDeep(value), watermark, version };
+  return { value: copyStored(value), watermark, version };
 }
 
 /** Rust's `StoreBackup`, as serde writes it. */
@@ -95,7 +94,7 @@ function contentsOf(backup: RawStoreBackup): Omit<Api.FencedStoreState<unknown>,
     const row = { name, ...rowOf([value, watermark, version]) };
     return operation === undefined ? row : { ...row, operation };
   });
-  return { rows, keys: contents.recorded.map(({ key }) => key), recorded: cloneDeep(contents.recorded) };
+  return { rows, keys: contents.recorded.map(({ key }) => key), recorded: copyStored(contents.recorded) };
 }
 
 /** Without a `value`, this only checks the request. */
@@ -105,7 +104,7 @@ function send(raw: RawFencedStore, request: ReturnType<typeof readWrite>, value:
   if (read) {
     // Rust compares values by identity, so an equal copy has to become the stored value itself.
     const [stored] = raw.row(row);
-    if (isEqual(readValue, stored)) readValue = stored;
+    if (isSameValue(readValue, stored)) readValue = stored;
   }
   return raw.write(row, value, token, operation, key, read?.version, readValue);
 }
@@ -140,12 +139,12 @@ export function fencedStoreClass(guard: Guard) {
     write(request: Api.StoreWrite<unknown>): Api.Written<unknown> {
       return handles.use(this, "write", (raw) => {
         const write = check.object(request, "request", "{ row, token, value }", readWrite);
-        const answer = send(raw, write, write.value ?? copyValue(write.value, "request.value"));
+        const answer = send(raw, write, write.value ?? copyArgument(write.value, "request.value"));
         if (Array.isArray(answer)) return { accepted: true, row: rowOf(answer), replayed: false };
         if (answer !== true) return { accepted: false, ...answer };
 
         // Only a write with a recorded key is replayed.
-        const recorded: unknown = cloneDeep(raw.recorded(write.key as string));
+        const recorded: unknown = copyStored(raw.recorded(write.key as string));
         return { accepted: true, row: rowOf(raw.row(write.row)), replayed: true, recorded };
       });
     }
@@ -170,7 +169,7 @@ export function fencedStoreClass(guard: Guard) {
     }
 
     recorded(key: string): unknown {
-      return handles.use(this, "recorded", (raw) => cloneDeep(raw.recorded(check.name(key, "key"))));
+      return handles.use(this, "recorded", (raw) => copyStored(raw.recorded(check.name(key, "key"))));
     }
 
     backup(): Api.StoreBackup {

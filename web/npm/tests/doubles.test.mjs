@@ -121,8 +121,9 @@ test("equality sees all that changes an answer", () => {
   assert.notDeepEqual(store("keyed").backup(), store("keyed", { value: 2 }).backup());
 });
 
-test("a value that can't be copied is refused", () => {
+test("a value that can't be copied is refused by its name", () => {
   class Money {
+    currency = "EUR";
     #cents = 5;
 
     get cents() {
@@ -130,44 +131,87 @@ test("a value that can't be copied is refused", () => {
     }
   }
   class Euros extends Money {}
+  const hidden = {
+    Money: new Money(),
+    Euros: { prices: new Map([[1, [new Euros()]]]) },
+    URL: new URL("https://example.com"),
+    WeakMap: new WeakMap(),
+    DOMException: new DOMException("no"),
+    function: { increment: () => 1 },
+  };
   const store = new FencedStore("any");
-  for (const value of [new Money(), { prices: new Map([[1, [new Euros()]]]) }]) {
+  for (const [name, value] of Object.entries(hidden)) {
     assert.match(
       refuses("request.value", () => store.write({ value })),
-      /#private fields/,
+      new RegExp(`a ${name} in it hides its state`),
     );
   }
   assert.equal(store.row().version, 0);
 });
 
-test("each value comes back as it was written, and no change to a copy reaches the store", () => {
-  class Money {
-    cents = 5n;
+/** Makes values of every kind, each around this number. */
+function valuesWith(number) {
+  class Account {
+    total = number;
   }
-  const cyclic = { list: [] };
+  class Tagged extends Account {
+    get [Symbol.toStringTag]() {
+      return "Tagged";
+    }
+  }
+  const cyclic = { number, list: [] };
   cyclic.list.push(cyclic);
-  for (const value of [
-    null,
-    false,
-    0,
-    "",
-    Number.NaN,
-    new Date(0),
-    new Map([[1, new Set([2])]]),
-    new Money(),
+  return [
+    number,
+    BigInt(number),
+    { values: [null, false, "", Number.NaN, undefined, -0, number] },
+    JSON.parse(`{ "__proto__": { "number": ${number} } }`),
+    Object.assign(Object.create(null), { number }),
+    Object.assign([number], { label: "x" }),
+    Object.assign(new (class extends Map {})([[1, new Set([number])]]), { label: "x" }),
+    new Date(number),
+    new RegExp(`${number}`, "g"),
+    Temporal.Instant.fromEpochMilliseconds(number),
+    new RangeError("too far", { cause: { number } }),
+    Buffer.from([number]),
+    Float64Array.of(number),
+    Uint8Array.of(number).buffer,
+    Object.defineProperty({}, "hidden", { value: number }),
+    new Account(),
+    new Tagged(),
     cyclic,
-  ]) {
-    const store = new FencedStore("content", { rows: { a: value } });
-    const read = store.row("a");
-    assert.deepEqual(read.value, value);
-    assert.deepEqual(store.write({ row: "a", value, read }).row.value, value);
-  }
+  ];
+}
 
+/** Every object in a value that can change. */
+function objectsIn(value, found = new Set()) {
+  if (typeof value !== "object" || value === null || value instanceof Temporal.Instant || found.has(value))
+    return found;
+  found.add(value);
+  const entries = value instanceof Map || value instanceof Set ? [...value] : [];
+  for (const inner of [...entries, ...Reflect.ownKeys(value).map((key) => value[key])]) objectsIn(inner, found);
+  return found;
+}
+
+test("each value comes back as it was written, shares nothing with the store, and is compared by its content", () => {
+  const others = valuesWith(2);
+  for (const [index, value] of valuesWith(1).entries()) {
+    const store = new FencedStore("content", { rows: { a: value } });
+    const [read, again] = [store.row("a"), store.row("a")];
+    assert.deepEqual(read.value, value);
+    assert(objectsIn(read.value).isDisjointFrom(objectsIn([value, again.value])), `value ${index}`);
+
+    const isAccepted = (value) => store.check({ row: "a", read: { value } }).accepted;
+    assert.deepEqual([value, read.value, others[index]].map(isAccepted), [true, true, false], `value ${index}`);
+  }
+});
+
+test("no change to an answer reaches the store", () => {
   const store = new FencedStore("keyed");
-  const write = () => store.write({ row: "a", token: 1n, key: "k", value: { total: 1 } });
+  const write = () => store.write({ row: "a", token: 1n, key: "k", value: Buffer.from([1]) });
   const answers = [write().row.value, write().recorded, store.row("a").value, store.recorded("k")];
-  for (const copy of [...answers, store.state.rows[0].value, store.state.recorded[0].value]) copy.total = 2;
-  assert.deepEqual([store.row("a").value, store.recorded("k")], [{ total: 1 }, { total: 1 }]);
+  for (const copy of [...answers, store.state.rows[0].value, store.state.recorded[0].value]) copy[0] = 2;
+  assert.deepEqual([store.row("a").value[0], store.recorded("k")[0]], [1, 1]);
 });
 
 test("what the clock throws reaches the caller, and the manager goes on", (t) => {

@@ -85,7 +85,7 @@ export class TokenGenerator {
  * With `greater` and `greater-or-equal`, the tokens that a row accepts never go backward. That doesn't mean that only the
  * current holder can write: until the store has *seen* `42n`, it accepts `41n`. `raise` closes that gap.
  *
- * A row holds any value but `undefined`. The store keeps a copy, and hands out copies. Name the type as in
+ * A row holds any data but `undefined`. The store keeps a copy, and hands out copies. Name the type as in
  * `new FencedStore<Account>(…)`, unless it's `string` or the starting rows show it.
  */
 export class FencedStore<Value = string> {
