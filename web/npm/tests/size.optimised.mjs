@@ -44,7 +44,7 @@ async function bundlesOfClasses(place) {
   return { esbuild, Vite: scripts.join("\n") };
 }
 
-const CLASSES_GATE = 66_000;
+const CLASSES_GATE = 60_000;
 const { place } = project();
 
 test("a bundle of the three classes works, and is within its gate", async (context) => {
