@@ -58,7 +58,7 @@ impl LeaseManager {
         self.tokens.uuids_minted
     }
 
-    /// Leaves out this many UUIDs, which another service has drawn: all draw the same ones.
+    /// Skips the UUIDs that another service has drawn, because every service draws the same sequence.
     pub(crate) fn skip_uuids(&mut self, minted: u64) {
         self.tokens.uuids_minted = minted.max(self.tokens.uuids_minted);
     }

@@ -6,7 +6,7 @@ import { badArgument } from "./errors";
 import type { Guard } from "./guard";
 import { Handles } from "./handles";
 import { machineClass } from "./machine";
-import { copyArgument, copyStored, isSameValue } from "./values";
+import { copyArgument, copyStored, isSameValue, missingValue } from "./values";
 
 const POLICIES: Record<Api.Policy, true> = {
   any: true,
@@ -139,7 +139,8 @@ export function fencedStoreClass(guard: Guard) {
     write(request: Api.StoreWrite<unknown>): Api.Written<unknown> {
       return handles.use(this, "write", (raw) => {
         const write = check.object(request, "request", "{ row, token, value }", readWrite);
-        const answer = send(raw, write, write.value ?? copyArgument(write.value, "request.value"));
+        if (write.value === undefined) throw missingValue("request.value");
+        const answer = send(raw, write, write.value);
         if (Array.isArray(answer)) return { accepted: true, row: rowOf(answer), replayed: false };
         if (answer !== true) return { accepted: false, ...answer };
 

@@ -1,7 +1,7 @@
-// Copies and compares the values of rows. A copy shares nothing that can change, and whatever can't be copied is refused.
+// Copies and compares the values of rows. An object that hides its state from a copy is refused.
 //
-// `structuredClone` drops classes, refuses Vue's proxies, and is missing in Jest's jsdom. The `cloneDeep` of lodash and of
-// es-toolkit share a `Buffer`'s bytes with its copy.
+// `structuredClone` drops classes, refuses Vue's proxies, and is missing in Jest's jsdom. es-toolkit's `cloneDeep`
+// shares a `Buffer`'s bytes with its copy.
 import { badArgument } from "./errors";
 
 /** `Buffer` overrides this method with one that doesn't copy. */
@@ -36,7 +36,7 @@ function cantCopy(argument: string, part: object): Error {
   });
 }
 
-/** An object of the same kind, still without properties or entries. `undefined` if it would lack hidden state. */
+/** An object of the same kind, still without properties or entries. `undefined` if the original hides its state. */
 function emptyLike(object: object): object | undefined {
   if (Array.isArray(object)) return [];
   if (hasPrivateFields(object)) return undefined;
@@ -57,7 +57,7 @@ function emptyLike(object: object): object | undefined {
     case "Error":
       return new Error();
     default:
-      // A promise has no properties, while a class that names its own kind has, as in decimal.js.
+      // A class with its own `Symbol.toStringTag`, as in decimal.js, has properties to copy. A promise has none.
       return Object.keys(object).length > 0 ? {} : undefined;
   }
 }
@@ -95,14 +95,17 @@ export function copyStored<Value>(value: Value): Value {
   return isObject(value) ? (copyPart(value, "value", new Map()) as Value) : value;
 }
 
-/** A copy of the caller's value. `undefined` is refused, because it stands for a row without a value. */
+/** The error for `undefined`, which can't be stored because it stands for a row without a value. */
+export function missingValue(argument: string): Error {
+  return badArgument(argument, {
+    zh: `${argument}必须是一个值（比如null），不能是undefined`,
+    en: `${argument} must be a value, such as null, not undefined`,
+  });
+}
+
+/** A copy of the caller's value. */
 export function copyArgument(value: unknown, argument: string): unknown {
-  if (value === undefined) {
-    throw badArgument(argument, {
-      zh: `${argument}必须是一个值（比如null），不能是undefined`,
-      en: `${argument} must be a value, such as null, not undefined`,
-    });
-  }
+  if (value === undefined) throw missingValue(argument);
   return typeof value === "string" ? value : copyPart(value, argument, new Map());
 }
 

@@ -168,7 +168,7 @@ impl RawLeaseManager {
             }),
             None => service.lease_of(&lock, &holder),
         };
-        // A request that acts has its time, even if its client has no lease to act on.
+        // A renewal or a release moves the time to its `now`, even if its client has no lease.
         if lease == Err(LockError::NotHolder)
             && method != "check"
             && let Err(error) = service.advance(Duration::ZERO)
