@@ -119,12 +119,16 @@ mod facade;
 mod lang;
 mod machine;
 #[doc(hidden)]
+pub mod pauses;
+#[doc(hidden)]
 pub mod printable;
 #[doc(hidden)]
 pub mod program;
 #[doc(hidden)]
 pub mod run;
 pub mod sim;
+#[cfg(feature = "tokio")]
+pub mod test;
 #[doc(hidden)]
 pub mod text;
 pub mod timeline;

@@ -89,6 +89,7 @@ fn text(code: Code) -> Option<&'static str> {
         Code::ExpectationInProgram => "lock L\nworker A, B:\n  acquire -> granted\n",
         Code::NameInFront => "lock L\nworker A, B:\n  A acquire\n",
         Code::ThenWrite => "store S\nlock L\nworker A, B:\n  acquire\n  check then write \"x\"\n",
+        Code::OptionOfTimelines => "lock L\nworker A, B:\n  acquire lease 5s\n  release\n",
         Code::NoRead => "store S\nworker A, B:\n  if value > 0: write -1\n",
         Code::NoWrite => "store S\nworker A, B:\n  retry\n",
         Code::ImpossibleAnswer => "store S\nworker A, B:\n  write \"x\"\n  if denied: stop\n",

@@ -45,6 +45,7 @@ mod timed;
 
 pub use answer::{Explorer, PolicyReport, policy_reports, report};
 pub use findings::{Answer, Caveat, Finding, FromRead, Near, Problem, Reason, Report};
+pub(crate) use model::PropertySet;
 pub(crate) use remedy::{Measure, RemedyChange};
 pub use scenario::{FaultKind, Options};
 

@@ -52,7 +52,7 @@ impl Maybe {
             Action::Ask(ask) if ask.kind == AskKind::Acquire && !tries => {
                 Self { acquire: Some(at), ..self.answered(&[Reply::Granted]) }
             }
-            Action::Ask(_) | Action::Mint(_) => self.answered(OF_LOCKS),
+            Action::Ask(_) | Action::Mint(_) | Action::Check(_) => self.answered(OF_LOCKS),
             Action::Read { how: ReadHow::Fenced, .. } => {
                 Self { has_read: true, ..self.answered(OF_STORES) }
             }

@@ -99,6 +99,9 @@ fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Parse
     let Some(Statement::Do(_, action)) = read.transpose()? else {
         return Err(Diagnostic::of_mistake(Mistake::InlineBlock, word).into());
     };
+    if action.names_lease_or_raised_token() {
+        return Err(Diagnostic::of_mistake(Mistake::OptionOfTimelines, word).into());
+    }
     if let Action::Work(Job { renewing: Some(every), lock: Some(lock), .. }) = action
         && let lease = names.locks[lock.index()].lease.value
         && lease != Ms::FOREVER

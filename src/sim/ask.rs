@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     ids::{ClientId, LockId},
-    lease::{Denied, Grant},
+    lease::{Denied, Grant, LockSettings},
     time::Ms,
     timeline::ast::{Ask, AskKind, Peer, Travel},
 };
@@ -29,6 +29,8 @@ pub struct LockRequest<I> {
     /// The grant that the client knew of when it sent the request. A renewal or release is about
     /// that one.
     pub grant: Option<u32>,
+    /// The length of the lease, if the request names one.
+    pub lease: Option<Ms>,
     /// When it was sent.
     pub sent_at: Ms,
     /// How often the client had crashed by then.
@@ -108,7 +110,7 @@ impl<R: Recorder> Simulation<'_, R> {
         client: ClientId,
         ask: Ask,
     ) -> bool {
-        let Ask { kind, lock, travel, reply_delay } = ask;
+        let Ask { kind, lock, lease, travel, reply_delay } = ask;
         let sent_at = self.state.now;
         let request = LockRequest {
             number: self.number_ask(),
@@ -116,6 +118,7 @@ impl<R: Recorder> Simulation<'_, R> {
             client,
             lock,
             grant,
+            lease: lease.map(|lease| lease.value),
             sent_at,
             crashes: self.missed(client).crashes,
             sent: None,
@@ -307,7 +310,8 @@ impl<R: Recorder> Simulation<'_, R> {
         let LockRequest { client, lock, line, sent_at, .. } = *request;
         let Some(state) = self.state.clients.get_mut(client.index()) else { return false };
         let Some(settings) = self.state.leases.settings(lock) else { return false };
-        let belief = state.learn_grant((sent_at, self.state.now), lock, &grant, settings);
+        let settings = LockSettings { lease: request.lease.unwrap_or(settings.lease), ..*settings };
+        let belief = state.learn_grant((sent_at, self.state.now), lock, &grant, &settings);
         self.decide(request, belief.holds);
         self.state.pending.push(belief.until, Task::Notice(client, lock));
         let change = Change::Belief { client, lock, belief };

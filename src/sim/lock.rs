@@ -30,10 +30,10 @@ impl<R: Recorder> Simulation<'_, R> {
     }
 
     fn acquire(&mut self, request: LockRequest<R::Id>) -> bool {
-        let LockRequest { client, lock, line, .. } = request;
+        let LockRequest { client, lock, line, lease, .. } = request;
         let now = self.state.now;
         let client_clock = self.clock_of(client).into();
-        let asks = AcquireRequest { client_clock, ..AcquireRequest::new(now, client, lock) };
+        let asks = AcquireRequest { client_clock, lease, ..AcquireRequest::new(now, client, lock) };
         let held = self.state.leases.holder(now, lock).map(|grant| grant.number);
         match self.state.leases.acquire(asks) {
             Ok(grant) => {
@@ -68,10 +68,14 @@ impl<R: Recorder> Simulation<'_, R> {
     }
 
     fn renew(&mut self, request: LockRequest<R::Id>) -> bool {
-        let LockRequest { client, lock, grant, .. } = request;
+        let LockRequest { client, lock, grant, lease, .. } = request;
         let now = self.state.now;
-        let valid = self.state.leases.check_grant(now, lock, grant);
-        match valid.and_then(|_| self.state.leases.renew(now, client, lock)) {
+        let leases = &mut self.state.leases;
+        let renewed = leases.check_grant(now, lock, grant).and_then(|_| match lease {
+            Some(length) => leases.renew_for(now, client, lock, length),
+            None => leases.renew(now, client, lock),
+        });
+        match renewed {
             Ok(grant) => {
                 let id = self.hold(&request, grant, EventKind::Renewed { client, lock, grant });
                 self.answer(request, Ok(grant), id)
@@ -158,6 +162,19 @@ impl<R: Recorder> Simulation<'_, R> {
             self.learn_any(client, lock, id);
         }
         holds
+    }
+
+    /// A check that no write depends on. Its line can expect `granted` or `denied`.
+    pub(super) fn check_alone(&mut self, line: LineIndex, client: ClientId, lock: LockId) {
+        if self.check(line, client, lock) {
+            if let Some(facts) = self.recorder.facts(line) {
+                facts.grant = self.state.leases.holder(self.state.now, lock);
+            }
+        } else if self.reaches(client, lock) {
+            self.note_denied(line, Denied::NotHolder);
+        } else {
+            self.note_denied(line, Denied::Unreachable);
+        }
     }
 
     pub(super) fn mint(&mut self, line: LineIndex, client: ClientId, lock: LockId) {

@@ -155,7 +155,10 @@ impl<R: Recorder> Simulation<'_, R> {
                 }
             }
             Action::Mint(lock) => self.mint(line, client, *lock),
-            Action::Raise { lock, store, row } => self.raise(line, client, *lock, *store, *row),
+            Action::Check(lock) => self.check_alone(line, client, *lock),
+            Action::Raise { lock, store, row, token } => {
+                self.raise(line, client, (*store, *row), *lock, *token);
+            }
             Action::Pause(length) => self.pause(line, client, length.value),
             // What the line expects of a store is about the time when the job is done.
             Action::Work(job) => return self.start_job(line, client, *job),
@@ -321,7 +324,7 @@ fn state_runs<R: Recorder>(simulation: &Simulation<'_, R>, client: ClientId) -> 
 pub(super) fn action_lock(action: &Action) -> Option<LockId> {
     match action {
         Action::Ask(ask) => Some(ask.lock),
-        Action::Mint(lock) => Some(*lock),
+        Action::Mint(lock) | Action::Check(lock) => Some(*lock),
         Action::Raise { lock, .. } | Action::Read { lock, .. } => Some(*lock),
         Action::Write(write) => Some(write.lock),
         Action::Work(job) => job.lock,

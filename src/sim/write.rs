@@ -14,6 +14,7 @@ use crate::{
     store::{Accepted, FencedStore, Read, Reason, Row},
     time::Ms,
     timeline::ast::{Action, Claim, Guarded, Line, Peer, Statement, TokenChoice, Travel, Write},
+    token::Token,
 };
 
 impl<R: Recorder> Simulation<'_, R> {
@@ -339,9 +340,9 @@ impl<R: Recorder> Simulation<'_, R> {
         &mut self,
         line: LineIndex,
         client: ClientId,
+        (store, row): (StoreId, RowId),
         lock: LockId,
-        store: StoreId,
-        row: RowId,
+        given: Option<Token>,
     ) {
         if self.state.cut.contains_key(&(client, Peer::Store(store))) {
             let kind = EventKind::StoreUnreachable { client, store, row };
@@ -350,7 +351,7 @@ impl<R: Recorder> Simulation<'_, R> {
         }
         let belief = self.belief(client, lock);
         let lock = belief.map_or(lock, |(lock, _)| lock);
-        let token = belief.and_then(|(_, belief)| belief.token);
+        let token = given.or(belief.and_then(|(_, belief)| belief.token));
         let Some(machine) = self.state.stores.get_mut(store.index()) else { return };
         let answer = match token {
             Some(token) => machine.raise(lock, row, token).map(|state| (token, state)),

@@ -142,7 +142,7 @@ fn checked(states: u32, lang: Lang) -> String {
 }
 
 /// A number with a comma after every three digits.
-pub(super) fn grouped(number: u64) -> String {
+pub(crate) fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (place, digit) in digits.char_indices() {

@@ -24,6 +24,7 @@ mod suggestion;
 pub use crate::lang::Lang;
 pub(crate) use crate::lang::{pick, say};
 pub use event::event;
+pub(crate) use explored::grouped;
 pub use headline::headline;
 pub use judgement::judged;
 pub use outcome::outcome;

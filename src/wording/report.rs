@@ -163,6 +163,12 @@ fn verdict_on(report: &Report, states: Option<u32>, lang: Lang) -> String {
                 en: "Not proved safe: a store forgets its fence and accepts an older token. The timeline doesn't show whether \
                      that write does harm."
             ),
+            (Some(Reason::NotModelled), ..) => say!(
+                lang,
+                zh: "不能证明安全：有的请求自带租约，或者raise写明了令牌，这两种写法穷举不全。请改用锁的租约和客户端自己的令牌。",
+                en: "Not proved safe: the explorer doesn't try every order of a request with its own lease, or of a raise \
+                     with a given token. Use the lock's lease and the client's own token."
+            ),
             (Some(Reason::NoLateWrite), ..) => say!(
                 lang,
                 zh: "没有可破坏的：哪种顺序里都没有写入迟到，所以没有考验到防护。写入还在路上时，得有另一个客户端拿到锁，才算迟到。",

@@ -51,7 +51,9 @@ fn compare(file: &Path, expected: &str) -> Outcome {
 fn generate() -> Outcome<[(&'static str, String); 3]> {
     let mut everywhere = rust::standard_library()?;
     everywhere.push(fencelab()?);
-    let scripts = npm::bundled()?;
+    let (of_tests, scripts): (Vec<_>, Vec<_>) = npm::bundled()?
+        .into_iter()
+        .partition(|script| crate::npm::TEST_DEPENDENCIES.contains(&script.name.as_str()));
 
     let mut site = everywhere.clone();
     site.extend(crates::linked(&wasm::packages(), &[WASM])?);
@@ -63,6 +65,7 @@ fn generate() -> Outcome<[(&'static str, String); 3]> {
     let bindings = [bindings, wasm::ELEMENT_PACKAGES].concat();
     package.extend(crates::linked(&bindings, &[WASM])?);
     package.extend(scripts.into_iter().filter(|script| script.name == crate::npm::DEPENDENCY));
+    package.extend(of_tests);
 
     // The command contains the site's scripts and modules.
     let mut command = site.clone();

@@ -12,8 +12,13 @@ use std::path::{Path, PathBuf};
 const INFLATE: &str = "inflate.js";
 /// The npm package that it imports.
 pub const DEPENDENCY: &str = "fflate";
+/// The npm packages in `fencelab/test`. No other entry has them, and neither does the site.
+pub const TEST_DEPENDENCIES: [&str; 4] =
+    ["@sinonjs/commons", "@sinonjs/fake-timers", "pure-rand", "type-detect"];
 
 const LIBRARY: &str = "web/npm/library/library.ts";
+
+const TEST: &str = "web/npm/pauses/test.ts";
 
 const MARKDOWN_IT: &str = "web/npm/plugins/markdown-it.ts";
 
@@ -58,6 +63,7 @@ fn package_with(more: Vec<(&str, PathBuf)>, profile: Profile) -> Outcome<PathBuf
         inline(folder, &package)?;
     }
     bundle(&package, &drawing)?;
+    add_test(&package, &drawing)?;
     add_elements(&package, profile)?;
     add_markdown(&package, &drawing, profile)?;
     docs::write_for_package(&package)?;
@@ -137,6 +143,15 @@ fn bundle(package: &Path, drawing: &Path) -> Outcome {
     }
     // Without this, Node would take them for ES modules.
     write(&scripts.join("package.json"), "{ \"type\": \"commonjs\" }\n")
+}
+
+/// Adds `fencelab/test`, with the module of the folder `drawing`.
+fn add_test(package: &Path, drawing: &Path) -> Outcome {
+    let module = format!("--alias:fencelab-draw={}", drawing.display());
+    let options = [&module, "--format=cjs", "--platform=node"];
+    esbuild(Path::new(TEST), &package.join("script/test.js"), &options)?;
+    let types = package.join("test.d.ts");
+    about(&types, std::fs::copy(&types, package.join("script/test.d.ts"))).map(drop)
 }
 
 /// Adds `fencelab/element` and `fencelab/quiz`, for `import` and for `require` and script tags.

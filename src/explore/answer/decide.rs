@@ -11,14 +11,14 @@ use crate::{
         example::{Discovery, Example, Found, Wanted, find, with_finished_goals, with_missed_goal},
         findings::{Answer, Bound, Finding, Problem, Reason, Report, Subject, risks},
         model::{ModelProperty, PropertySet, World},
-        scenario::harms_by_being_slow,
+        scenario::{Step, harms_by_being_slow},
         search::Progress,
     },
     run::run,
     time::Ms,
     timeline::{
         Slip,
-        ast::{Harm, Property},
+        ast::{Action, Harm, Property},
         parse,
     },
     verdict::starved,
@@ -161,6 +161,11 @@ impl<'e> Evidence<'e> {
         // A program says what its workers do after any answer, and that they wait. Only a slip can spoil its proof.
         if self.subject.scenario.is_program {
             return self.subject.slip.as_ref().map(Slip::reason);
+        }
+
+        let mut actions = self.subject.scenario.steps.iter().filter_map(Step::action);
+        if actions.any(Action::names_lease_or_raised_token) {
+            return Some(Reason::NotModelled);
         }
 
         let timeline = &self.subject.scenario.timeline;

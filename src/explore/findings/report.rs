@@ -61,6 +61,8 @@ pub enum Reason {
     /// A program writes a value after a read that nothing uses, and it would go wrong if that value depended on the read: see
     /// [`Report::from_read`].
     UnusedRead,
+    /// A request names its own lease, or a raise names its token. The explorer doesn't try every order of those.
+    NotModelled,
 }
 
 impl Slip {

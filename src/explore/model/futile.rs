@@ -106,7 +106,7 @@ impl Refusal {
             {
                 (write.lock, write.store, write.row)
             }
-            Action::Raise { lock, store, row }
+            Action::Raise { lock, store, row, token: None }
             | Action::Read { lock, store, row, how: ReadHow::Fenced } => (*lock, *store, *row),
             _ => return None,
         };

@@ -21,5 +21,6 @@ mod world;
 pub(super) use coverage::Coverage;
 pub(super) use moves::{Kind, Mishap, Move};
 pub(super) use parts::{Actor, Pending, Rules};
-pub(super) use property::{ModelProperty, PropertySet};
+pub(super) use property::ModelProperty;
+pub(crate) use property::PropertySet;
 pub(super) use world::{Choice, World};

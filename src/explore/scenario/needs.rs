@@ -64,6 +64,7 @@ fn uses(step: &Step, timeline: &Timeline) -> [Option<Need>; 2] {
         Some(Action::Ask(ask)) if step.acquires().is_none() => grant(ask.lock),
         Some(
             Action::Mint(lock)
+            | Action::Check(lock)
             | Action::Raise { lock, .. }
             | Action::Read { lock, how: ReadHow::Fenced, .. },
         ) => grant(*lock),

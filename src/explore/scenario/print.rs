@@ -79,10 +79,14 @@ impl Printer<'_> {
                 };
                 let unchecked = flag(ask.kind == AskKind::ReleaseUnchecked, " unchecked");
                 let way = self.travel(ask.travel) + &self.time(" reply delay", ask.reply_delay);
-                [verb, &self.lock("", ask.lock), &unchecked, &way].concat()
+                let lease = self.time(" lease", ask.lease);
+                [verb, &self.lock("", ask.lock), &lease, &unchecked, &way].concat()
             }
             Action::Mint(lock) => ["mint", &self.lock("", *lock)].concat(),
-            Action::Raise { lock, store, row } => ["raise", &place(*store, *row, *lock)].concat(),
+            Action::Check(lock) => format!("check{}", self.lock("", *lock)),
+            Action::Raise { lock, store, row, token } => {
+                format!("raise{}{}", place(*store, *row, *lock), option(" with token", *token))
+            }
             Action::Pause(length) => self.time("pause", Some(*length)),
             Action::Work(job) => self.job(job),
             Action::Write(write) => self.write(write),

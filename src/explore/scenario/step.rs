@@ -49,6 +49,7 @@ pub(crate) fn travel_of(action: &mut Action) -> Option<&mut Travel> {
         | Action::Retry(travel) => Some(travel),
         Action::CheckThenWrite(it) | Action::RenewThenWrite(it) => Some(&mut it.write.travel),
         Action::Mint(_)
+        | Action::Check(_)
         | Action::Raise { .. }
         | Action::Pause(_)
         | Action::Work(_)

@@ -37,7 +37,7 @@ impl Scenario {
             Action::Read { lock, store, row, how: ReadHow::Fenced }
                 if self.timeline.stores[store.index()].policy.value.is_fence() =>
             {
-                Action::Raise { lock, store, row }
+                Action::Raise { lock, store, row, token: None }
             }
             // The token is used up, and nobody has it.
             Action::Mint(lock) => {

@@ -14,6 +14,8 @@ pub enum Action {
     Ask(Ask),
     /// `mint`, `mint L`: asks for a token, separately from any grant.
     Mint(LockId),
+    /// `check`, `check L`: asks the lock service whether the client still holds the lock.
+    Check(LockId),
     /// `raise`, `raise S`: raises a store's watermark to the client's token, without writing.
     Raise {
         /// The lock whose token is sent.
@@ -22,6 +24,8 @@ pub enum Action {
         store: StoreId,
         /// The row whose watermark is raised.
         row: RowId,
+        /// `with token 40`: it sends this token in place of its own.
+        token: Option<Token>,
     },
     /// `pause 30s`: pauses the client. Its clock keeps running.
     Pause(Spanned<Ms>),
@@ -49,6 +53,14 @@ pub enum Action {
     },
 }
 
+impl Action {
+    /// Whether it has `lease 5s`, or is a raise `with token 40`. The explorer's model knows only the lock's lease and
+    /// the client's own token.
+    pub(crate) fn names_lease_or_raised_token(&self) -> bool {
+        matches!(self, Self::Ask(Ask { lease: Some(_), .. }) | Self::Raise { token: Some(_), .. })
+    }
+}
+
 /// A job that takes some time. Its client does everything else meanwhile.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Job {
@@ -74,6 +86,8 @@ pub struct Ask {
     pub kind: AskKind,
     /// The lock it's about.
     pub lock: LockId,
+    /// `lease 5s`: how long this grant or renewal lasts, if not as long as the lock says.
+    pub lease: Option<Spanned<Ms>>,
     /// Delays and faults on its way.
     pub travel: Travel,
     /// `reply delay 2s`: how long the answer takes to arrive.
@@ -84,7 +98,7 @@ impl Ask {
     /// A request that is answered at once.
     #[must_use]
     pub fn new(kind: AskKind, lock: LockId) -> Self {
-        Self { kind, lock, travel: Travel::default(), reply_delay: None }
+        Self { kind, lock, lease: None, travel: Travel::default(), reply_delay: None }
     }
 }
 

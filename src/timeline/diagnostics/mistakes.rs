@@ -152,6 +152,14 @@ pub(super) fn mistake_message(mistake: Mistake, word: &str, lang: Lang) -> [Stri
                 zh: "最多{INSTRUCTIONS_MAX}步，repeat的每一轮都算。请减少重复次数",
                 en: "at most {INSTRUCTIONS_MAX}, counting each round of a `repeat`; use fewer rounds"),
         ],
+        Mistake::OptionOfTimelines => [
+            say!(lang,
+                zh: "程序里的请求不能自带租约，raise也不能写明令牌",
+                en: "in a program, a request can't name its lease, and a raise can't name its token"),
+            say!(lang,
+                zh: "租约写在锁的那一行，比如lock L lease 5s。raise发的是worker自己的令牌",
+                en: "set the lease in the lock's line, as in `lock L lease 5s`. A raise sends the worker's own token"),
+        ],
         Mistake::TooManyRenewals => [
             say!(lang, zh: "续期太频繁", en: "this job renews too often"),
             say!(lang,

@@ -44,6 +44,12 @@ const DENIALS: [(&str, DenialKind); 6] = [
     ("unreachable", DenialKind::Unreachable),
 ];
 
+/// What follows `rejected` for this reason.
+pub(crate) fn reason_word(reason: ReasonKind) -> &'static str {
+    let found = REASONS.iter().find(|(_, kind)| *kind == reason);
+    found.map_or("", |(word, _)| word)
+}
+
 /// Parses all expectations of a line.
 pub(super) fn parse_claims(
     cursor: &mut Cursor,

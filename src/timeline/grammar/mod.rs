@@ -36,6 +36,7 @@ pub use problem::{Code, Mistake, Problem};
 pub use quote::{QUOTE_CHARS_MAX, Quote};
 pub use recognise::has_timeline_line;
 
+pub(crate) use claim::reason_word;
 pub(crate) use cursor::Cursor;
 pub(crate) use error::{ParseError, sort_diagnostics};
 pub(crate) use goal::parse_comparison;

@@ -186,6 +186,7 @@ problems! {
     ExpectationInProgram = "expectation-in-program",
     NameInFront = "name-in-front",
     ThenWrite = "then-write",
+    OptionOfTimelines = "option-of-timelines",
     NoRead = "no-read",
     NoWrite = "no-write",
     ImpossibleAnswer = "impossible-answer",

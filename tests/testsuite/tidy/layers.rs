@@ -34,7 +34,8 @@ const LAYERS: [Folder; 17] = [
             "program",
             "explore",
             "wording",
-            "check",
+            "check | pauses",
+            "test",
         ],
         // The exported macro `say!` needs the public path of `Lang`.
         exceptions: &[("lang", "wording/Lang")],

@@ -71,9 +71,9 @@ export function time(value: unknown, argument: string): number {
   throw mustBe(argument, { zh: "非负的毫秒数", en: "a number of milliseconds that isn't negative" }, value);
 }
 
-export function callable(value: unknown, argument: string): () => unknown {
+export function callable(value: unknown, argument: string, example = "() => Date.now()"): () => unknown {
   if (typeof value === "function") return value as () => unknown;
-  throw mustBe(argument, { zh: "函数（比如() => Date.now()）", en: "a function, such as () => Date.now()" }, value);
+  throw mustBe(argument, { zh: `函数（比如${example}）`, en: `a function, such as ${example}` }, value);
 }
 
 export function boolean(value: unknown, argument: string): boolean {
@@ -120,6 +120,11 @@ export function oneOf<Word extends string>(value: unknown, argument: string, wor
 
 export function optional<Value>(value: unknown, argument: string, check: Check<Value>): Value | undefined {
   return value === undefined ? undefined : check(value, argument);
+}
+
+export function list<Value>(value: unknown, argument: string, check: Check<Value>): Value[] {
+  if (Array.isArray(value)) return Array.from(value, (item, index) => check(item, `${argument}[${index}]`));
+  throw mustBe(argument, { zh: "数组", en: "an array" }, value);
 }
 
 /** Lets `read` check the properties of an object. `example` shows its shape to a caller who has passed something else. */

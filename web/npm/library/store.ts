@@ -8,7 +8,7 @@ import { Handles } from "./handles";
 import { machineClass } from "./machine";
 import { copyArgument, copyStored, isSameValue, missingValue } from "./values";
 
-const POLICIES: Record<Api.Policy, true> = {
+export const POLICIES: Record<Api.Policy, true> = {
   any: true,
   greater: true,
   "greater-or-equal": true,
@@ -24,7 +24,7 @@ const POLICIES: Record<Api.Policy, true> = {
 const WRITE_KEYS = ["row", "token", "value", "operation", "key", "read"];
 const RAISE_KEYS = ["row", "token"];
 
-function checkRead(read: unknown, argument: string) {
+export function checkRead(read: unknown, argument: string) {
   return check.object(read, argument, "store.row()", (given) => ({
     version: check.optional(given["version"], `${argument}.version`, check.whole) ?? 0,
     value: check.optional(given["value"], `${argument}.value`, copyArgument),
@@ -52,7 +52,7 @@ function readRaise(given: check.Given) {
   };
 }
 
-function checkRows(rows: unknown, argument: string): [row: string, value: unknown][] {
+export function checkRows(rows: unknown, argument: string): [row: string, value: unknown][] {
   return check.object(rows, argument, "{ price: 100 }", (given) => {
     if (given instanceof Map) {
       throw badArgument(argument, {

@@ -21,6 +21,8 @@ mod handles;
 mod machines;
 #[cfg(feature = "machines")]
 mod panic;
+#[cfg(feature = "draw")]
+mod pauses;
 mod plain;
 #[cfg(feature = "draw")]
 mod poster;

@@ -9,7 +9,7 @@ const BUILD_TOOLS: [&str; 3] = ["binaryen", "esbuild", "@esbuild/"];
 
 const SQLITE: &str = "@sqlite.org/sqlite-wasm";
 
-/// The packages that the site's scripts contain. They have to be installed.
+/// The packages that the site's scripts and the npm package contain. They have to be installed.
 pub fn bundled() -> Outcome<Vec<Component>> {
     let folder = root().join(Tools::Site.folder());
     let lock = read_json(&folder.join("package-lock.json"))?;

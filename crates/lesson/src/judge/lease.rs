@@ -13,7 +13,7 @@ use fencelab::{
     time::Ms,
     timeline::{
         Edit, Parsed, PieceKind,
-        ast::{Action, LockSpec, Span, Statement, Timeline},
+        ast::{Action, Ask, LockSpec, Span, Statement, Timeline},
     },
 };
 use std::collections::BTreeMap;
@@ -90,6 +90,14 @@ impl Leases {
                 let Edit { span, text } = set_lease(parsed, own, lease)?;
                 edits.insert(span, text);
                 edits.extend(faster_watchdogs(timeline, place, lease));
+            }
+        }
+        for line in &timeline.lines {
+            if let Statement::Do(_, Action::Ask(Ask { lock, lease: Some(own), .. })) = line.statement
+                && let Some(given) = self.counterpart(timeline.cast.lock(lock).raw())
+                && own.value > given.lease.value
+            {
+                edits.insert(own.span, given.lease.value.to_string());
             }
         }
         if edits.is_empty() {

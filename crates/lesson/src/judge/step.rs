@@ -242,6 +242,8 @@ impl Reader<'_> {
             }
             Statement::Do(_, Action::Raise { .. }) => (What::Guard("raise".to_owned()), Ms::ZERO),
             Statement::Do(_, Action::Mint(_)) => (What::Guard("mint".to_owned()), Ms::ZERO),
+            // Nothing depends on its answer, so it doesn't count as the check before a write.
+            Statement::Do(_, Action::Check(_)) => (What::Guard("check alone".to_owned()), Ms::ZERO),
             Statement::Do(_, Action::Pause(length)) => {
                 (What::Trouble(format!("pause {}", length.value)), length.value)
             }
@@ -304,7 +306,7 @@ impl Reader<'_> {
                     vec![guard(job.renewing.is_some(), "renewing"), guard(job.while_held, "held")]
                 }
                 Action::Ask(ask) => vec![guard(ask.kind == AskKind::Release, "checked")],
-                Action::Mint(_) | Action::Raise { .. } | Action::Pause(_) | Action::Retry(_) => {
+                Action::Mint(_) | Action::Check(_) | Action::Raise { .. } | Action::Pause(_) | Action::Retry(_) => {
                     Vec::new()
                 }
             },

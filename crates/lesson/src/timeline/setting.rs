@@ -315,7 +315,7 @@ impl Facts<'_> {
                 }
                 return;
             }
-            Action::Mint(_) | Action::Raise { .. } | Action::Pause(_) | Action::Read { .. } => {
+            Action::Mint(_) | Action::Check(_) | Action::Raise { .. } | Action::Pause(_) | Action::Read { .. } => {
                 return;
             }
         };

@@ -57,7 +57,7 @@ const ACTION_PARSERS: [(&str, ActionParser); 17] = [
         Ok(Statement::Do(client, Action::Write(parse_write(cursor, names, word)?)))
     }),
     ("check", |cursor, names, word, client| {
-        Ok(Statement::Do(client, Action::CheckThenWrite(parse_then_write(cursor, names, word)?)))
+        Ok(Statement::Do(client, parse_check(cursor, names, word)?))
     }),
     ("retry", |cursor, names, _, client| Ok(Statement::Do(client, parse_retry(cursor, names)?))),
     ("read", |cursor, names, word, client| {
@@ -119,7 +119,7 @@ pub(crate) fn parse_lock_name(
     names.lock(name, here)
 }
 
-/// `L`, `L delay 2s reply lost`
+/// `L`, `L lease 5s delay 2s reply lost`
 fn parse_lock_request(
     cursor: &mut Cursor,
     names: &mut SymbolTable,
@@ -127,6 +127,7 @@ fn parse_lock_request(
     kind: AskKind,
 ) -> Result<Action, ParseError> {
     let lock = parse_lock_name(cursor, names, keyword)?;
+    let lease = if kind == AskKind::Release { None } else { parse_own_lease(cursor)? };
 
     let [without_unchecked @ .., _] = &ASK_OPTIONS;
     let known: &[&str] = if kind == AskKind::Release { &ASK_OPTIONS } else { without_unchecked };
@@ -135,10 +136,39 @@ fn parse_lock_request(
 
     let kind = if options.unchecked { AskKind::ReleaseUnchecked } else { kind };
     Ok(Action::Ask(Ask {
+        lease,
         travel: options.travel(),
         reply_delay: options.reply_delay(),
         ..Ask::new(kind, lock)
     }))
+}
+
+/// `lease 5s`, if that's next. `lease=5s` is an expectation that lacks its arrow.
+fn parse_own_lease(cursor: &mut Cursor) -> Result<Option<Spanned<Ms>>, ParseError> {
+    if !first_char(cursor.peek_second()).is_ascii_digit() || !cursor.eat("lease") {
+        return Ok(None);
+    }
+    let word = cursor.peek_amount(true);
+    let lease = cursor.time("lease 5s")?;
+    if lease.value == Ms::ZERO {
+        return Err(error_at(Problem::ZeroLease { word: word.text.into() }, word));
+    }
+    Ok(Some(lease))
+}
+
+/// `check`, `check L`, `check then write "x"`
+fn parse_check(
+    cursor: &mut Cursor,
+    names: &mut SymbolTable,
+    keyword: Word,
+) -> Result<Action, ParseError> {
+    let names_lock = matches!(names.lookup(cursor.peek().text), Some(Symbol::Lock(_)))
+        && !spells(cursor.peek_second(), "write");
+    let stands_alone = matches!(cursor.kind(), None | Some(PieceKind::Arrow));
+    if names_lock || stands_alone && !cursor.is_completing() {
+        return Ok(Action::Check(parse_lock_name(cursor, names, keyword)?));
+    }
+    Ok(Action::CheckThenWrite(parse_then_write(cursor, names, keyword)?))
 }
 
 /// `renew L`, `renew then write "x"`

@@ -39,7 +39,7 @@ pub(crate) const WRITE_OPTIONS: [&str; 16] = [
 ];
 
 /// The options of `raise`, after the store.
-pub(super) const RAISE_OPTIONS: [&str; 2] = ["row", "under"];
+pub(super) const RAISE_OPTIONS: [&str; 3] = ["row", "under", "with"];
 
 /// The options of `read`, after the store.
 pub(super) const READ_OPTIONS: [&str; 4] = ["row", "under", "fenced", "from"];

@@ -72,7 +72,7 @@ fn parse_value_and_options(
     Ok(Guarded { gap: options.gap, write })
 }
 
-/// `raise`, `raise S`, `raise S row R under L`
+/// `raise`, `raise S`, `raise S row R under L with token 40`
 pub(super) fn parse_raise(
     cursor: &mut Cursor,
     names: &mut SymbolTable,
@@ -81,7 +81,11 @@ pub(super) fn parse_raise(
     let options = parse_store_and_options(cursor, names, &RAISE_OPTIONS)?;
     let store = names.store(options.store, here)?;
     let lock = names.lock(options.lock, here)?;
-    Ok(Action::Raise { lock, store, row: options.row.unwrap_or_default() })
+    let token = match options.token {
+        Some(TokenChoice::Given(token)) => Some(token),
+        Some(TokenChoice::Own | TokenChoice::Absent) | None => None,
+    };
+    Ok(Action::Raise { lock, store, row: options.row.unwrap_or_default(), token })
 }
 
 /// `read`, `read S`, `read S row R fenced`, `read S from cache`

@@ -12,7 +12,11 @@ mod store;
 mod tokens;
 
 #[cfg(test)]
+pub use leases::{LockRefusal, LockState};
+#[cfg(any(test, feature = "draw"))]
+pub use store::StoreRefusal;
+#[cfg(feature = "draw")]
 pub use {
-    leases::{LockRefusal, LockState},
-    store::StoreRefusal,
+    convert::{duration, ms},
+    store::policy_named,
 };

@@ -41,23 +41,33 @@ pub enum StoreRefusal {
     NoRow,
 }
 
-fn refusal(reason: Reason) -> JsValue {
-    let refusal = match reason {
-        Reason::Stale { seen } => StoreRefusal::Stale { seen },
-        Reason::Duplicate { seen } => StoreRefusal::Duplicate { seen },
-        Reason::Missing => StoreRefusal::Missing,
-        Reason::NotHolder { holder: Some(holder) } => StoreRefusal::NotHolder { holder },
-        Reason::OldOperation { last } => StoreRefusal::OldOperation { last },
-        Reason::NoKey => StoreRefusal::NoKey,
-        Reason::KeyReused => StoreRefusal::KeyReused,
-        Reason::Changed { version } => StoreRefusal::Changed { version },
-        Reason::Exists => StoreRefusal::Exists,
-        Reason::NoRow => StoreRefusal::NoRow,
+impl From<Reason> for StoreRefusal {
+    fn from(reason: Reason) -> Self {
+        match reason {
+        Reason::Stale { seen } => Self::Stale { seen },
+        Reason::Duplicate { seen } => Self::Duplicate { seen },
+        Reason::Missing => Self::Missing,
+        Reason::NotHolder { holder: Some(holder) } => Self::NotHolder { holder },
+        Reason::OldOperation { last } => Self::OldOperation { last },
+        Reason::NoKey => Self::NoKey,
+        Reason::KeyReused => Self::KeyReused,
+        Reason::Changed { version } => Self::Changed { version },
+        Reason::Exists => Self::Exists,
+        Reason::NoRow => Self::NoRow,
         Reason::NotHolder { holder: None } | Reason::Null | Reason::BelowMin { .. } => {
             unreachable!("this store has no lock of its own, no NULL and no minimum")
         }
-    };
-    plain(&refusal).unwrap_throw()
+    }
+}}
+
+fn refusal(reason: Reason) -> JsValue {
+    plain(&StoreRefusal::from(reason)).unwrap_throw()
+}
+
+/// The policy of a name that JavaScript has checked.
+pub fn policy_named(name: &str) -> Policy {
+    let is_meant = |known: &Policy| policy_name(*known) == name;
+    Policy::ALL.into_iter().find(is_meant).expect("the class has checked the policy")
 }
 
 /// A value stays in JavaScript, where the class copies it and compares its contents.
@@ -95,10 +105,7 @@ pub struct RawFencedStore(Store<Value>);
 impl RawFencedStore {
     #[wasm_bindgen(constructor)]
     pub fn new(policy: &str, rows: Vec<String>, values: Vec<JsValue>) -> Self {
-        let is_meant = |known: &Policy| policy_name(*known) == policy;
-        let policy =
-            Policy::ALL.into_iter().find(is_meant).expect("the class has checked the policy");
-        let mut store = Store::new(policy);
+        let mut store = Store::new(policy_named(policy));
         for (row, value) in rows.iter().zip(values) {
             store = store.with_row(row, Value(value));
         }

@@ -1,0 +1,35 @@
+//! Tests a user's own workers under every single long pause. This is the state machine behind `fencelab::test` and the
+//! npm package's `fencelab/test`. It has no I/O: a driver runs the workers and their timers, and makes no decisions.
+//!
+//! A driver takes each [`Trial`] from the [`Search`]. Whenever all workers are blocked, it asks the trial what comes
+//! [`Next`]. At the end, it runs the user's check, and hands the trial back to be judged.
+//!
+//! | file | job |
+//! |---|---|
+//! | `request` | what a worker can ask, and the replies |
+//! | `services` | answers a request, with a `LockService` and a `Store` |
+//! | `schedule` | names one run: who starts, and where the pause and the fault are |
+//! | `repeats` | notices a worker that polls, so that it doesn't make endless runs |
+//! | `trial` | one run: who goes on next, and which other runs branch off |
+//! | `labels`, `script` | write a run as a timeline |
+//! | `story` | lets the simulator run and judge that timeline |
+//! | `report` | words a pass or a failure |
+//! | `search` | lists the runs, and decides |
+
+mod labels;
+mod plan;
+mod repeats;
+mod report;
+mod request;
+mod schedule;
+mod script;
+mod search;
+mod services;
+mod story;
+mod trial;
+
+pub use plan::{Fault, Plan};
+pub use report::{Failure, FailureKind, Pass};
+pub use request::{Call, Reply, Request, WriteCall};
+pub use search::{Driver, Search};
+pub use trial::{Next, RequestId, Ticket, Trial};

@@ -1,0 +1,461 @@
+//! One run of the workers: takes their requests, says who goes on next, and lists the runs that branch off.
+//!
+//! A request takes no time, and a worker keeps its turn until it waits. So only a pause lets another worker in between
+//! two requests. A schedule makes up to three decisions: the pause, the waking and the fault. After its last one, each
+//! chance for another decision is a branch. That way, each run is listed once.
+
+use super::{
+    plan::{Fault, LEASE_MAX, Plan, STEPS_MAX, TURNS_MAX},
+    repeats::Repeats,
+    request::{Call, Reply, Request},
+    schedule::{Point, Schedule},
+    services::Services,
+};
+use crate::{facade::Lease, ids::ValueId, time::Ms};
+use core::time::Duration;
+use std::{collections::VecDeque, sync::Arc};
+
+/// Nothing waits for the end of a pause that is shorter than this.
+const PAUSE_MIN: Ms = Ms(1_000);
+/// A worker that has repeated itself this often in a row is taken to wait for another worker.
+const POLLS_MAX: u32 = 1_000;
+/// After this long without a new answer, all workers are taken to wait.
+const SILENCE_MAX: Ms = Ms(4 * 60 * 60 * 1_000);
+
+/// Counts the requests of a run from 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct RequestId(pub u32);
+
+/// What a driver learns when it passes on a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Ticket {
+    /// The reply will come with this id.
+    pub id: RequestId,
+    /// The run's pause or fault hits this request, so a failure will ask where in the user's code it was sent.
+    pub is_hit: bool,
+}
+
+/// What a driver does next.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Next {
+    /// Start the worker with this index.
+    Start(usize),
+    /// Deliver this reply.
+    Reply(RequestId, Reply),
+    /// Let time pass until the next timer fires, but not beyond this time.
+    Wait(Ms),
+    /// The run is over.
+    End,
+}
+
+/// Something that has happened to a worker.
+pub(super) struct Step {
+    pub(super) at: Ms,
+    pub(super) worker: usize,
+    pub(super) event: StepEvent,
+}
+
+pub(super) enum StepEvent {
+    Answered(Request, Reply),
+    Paused,
+    Woken,
+    Crashed,
+}
+
+/// The pause or the fault of a run, and the request that it has hit.
+pub(super) struct Trouble {
+    /// `None` for the pause.
+    pub(super) fault: Option<Fault>,
+    pub(super) worker: usize,
+    pub(super) id: RequestId,
+    pub(super) call: &'static str,
+}
+
+/// Why a run was stopped before all of its workers had ended.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Stop {
+    /// The run has reached a limit on its time, its requests or its timers.
+    Endless,
+    InvalidLease { worker: usize },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+enum Phase {
+    #[default]
+    NotStarted,
+    Running,
+    Ended,
+    Crashed,
+}
+
+#[derive(Default)]
+struct Worker {
+    phase: Phase,
+    /// The requests that haven't arrived, oldest first.
+    queue: VecDeque<Sent>,
+    /// How many requests it has sent, without repeats.
+    counted: u32,
+    repeats: Repeats,
+    /// It was refused something, paused, or left without a reply, so it may throw.
+    has_excuse: bool,
+}
+
+struct Sent {
+    id: RequestId,
+    request: Request,
+    /// `None` for a repeat, which no pause and no fault hits.
+    point: Option<Point>,
+    arrives_at: Ms,
+}
+
+struct Pause {
+    worker: usize,
+    since: Ms,
+    /// How many chances to wake the worker have passed.
+    chances: u32,
+    /// When the next of the worker's leases expires.
+    expiry: Option<Ms>,
+}
+
+/// One run of the workers.
+pub struct Trial {
+    plan: Arc<Plan>,
+    services: Services,
+    workers: Vec<Worker>,
+    now: Ms,
+    /// The worker whose requests go first.
+    turn: usize,
+    pause: Option<Pause>,
+    has_woken: bool,
+    /// When a worker last started, woke or got a new answer.
+    last_news: Ms,
+    waits: u32,
+    pub(super) schedule: Schedule,
+    /// How many of the schedule's decisions are still to come.
+    pub(super) decisions_left: usize,
+    pub(super) branches: Vec<Schedule>,
+    pub(super) requests: u32,
+    pub(super) steps: Vec<Step>,
+    pub(super) troubles: Vec<Trouble>,
+    pub(super) stop: Option<Stop>,
+    /// The first worker that threw without an excuse, and its error.
+    pub(super) thrown: Option<(usize, String)>,
+}
+
+impl Trial {
+    pub(super) fn new(plan: Arc<Plan>, schedule: Schedule) -> Self {
+        Self {
+            services: Services::new(plan.store.clone()),
+            workers: plan.workers.iter().map(|_| Worker::default()).collect(),
+            plan,
+            now: Ms::ZERO,
+            turn: schedule.start.first,
+            pause: None,
+            has_woken: false,
+            last_news: Ms::ZERO,
+            waits: 0,
+            schedule,
+            decisions_left: schedule.decisions(),
+            branches: Vec::new(),
+            requests: 0,
+            steps: Vec::new(),
+            troubles: Vec::new(),
+            stop: None,
+            thrown: None,
+        }
+    }
+
+    /// Takes a worker's request. `now` is the virtual time since the run began.
+    pub fn send(&mut self, now: Duration, worker: usize, request: Request) -> Ticket {
+        self.set_time(now);
+        let id = RequestId(self.requests);
+        self.requests += 1;
+        let sender = &mut self.workers[worker];
+        if sender.phase == Phase::Crashed {
+            return Ticket { id, is_hit: false };
+        }
+        if !has_valid_lease(&request.call) {
+            self.stop.get_or_insert(Stop::InvalidLease { worker });
+        }
+
+        let mut point = None;
+        if !sender.repeats.expects(&request) {
+            sender.counted += 1;
+            point = Some(Point { worker, request: sender.counted });
+        }
+        let arrives_at = self.now.plus(sender.repeats.latency(self.now, &request));
+        sender.queue.push_back(Sent { id, request, point, arrives_at });
+
+        let hit = [self.schedule.pause, self.schedule.fault.map(|(_, point)| point)];
+        Ticket { id, is_hit: point.is_some() && hit.contains(&point) }
+    }
+
+    /// Records that a worker has returned, or has thrown this error. Returns false if it had crashed, because its
+    /// result doesn't count then.
+    pub fn end_worker(&mut self, worker: usize, error: Option<String>) -> bool {
+        let ended = &mut self.workers[worker];
+        if ended.phase == Phase::Crashed {
+            return false;
+        }
+        ended.phase = Phase::Ended;
+        if let Some(error) = error.filter(|_| !ended.has_excuse) {
+            self.thrown.get_or_insert((worker, error));
+        }
+        true
+    }
+
+    /// Says what comes next. Call it only when every worker is blocked.
+    pub fn next(&mut self, now: Duration) -> Next {
+        self.set_time(now);
+        let is_too_long = self.now == Ms::MAX
+            || self.steps.len() >= STEPS_MAX
+            || self.requests.max(self.waits) >= TURNS_MAX;
+        if is_too_long {
+            self.stop.get_or_insert(Stop::Endless);
+        }
+        if self.stop.is_some() {
+            return Next::End;
+        }
+
+        loop {
+            self.notice_expiry();
+            if let Some(worker) = self.next_to_serve() {
+                if let Some((id, reply)) = self.serve(worker) {
+                    return Next::Reply(id, reply);
+                }
+            } else if let Some(worker) = self.next_to_start() {
+                self.workers[worker].phase = Phase::Running;
+                self.last_news = self.now;
+                return Next::Start(worker);
+            } else if self.is_over() {
+                return Next::End;
+            } else if self.pause.is_some() && self.is_quiet() {
+                self.wake();
+            } else {
+                self.waits += 1;
+                return Next::Wait(self.deadline());
+            }
+        }
+    }
+
+    /// Ends a run in which a worker blocks the thread, or never lets it go.
+    pub fn give_up(&mut self) {
+        self.stop.get_or_insert(Stop::Endless);
+    }
+
+    /// Whether every worker has ended or crashed. Only then does the user's check run.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        self.stop.is_none() && self.is_over()
+    }
+
+    /// The rows that have a value, by name.
+    pub fn rows(&self) -> impl Iterator<Item = (&str, ValueId)> {
+        let store = &self.services.store;
+        store.rows().filter_map(|row| Some((row, *store.get(row)?)))
+    }
+
+    /// The worker that has crashed.
+    #[must_use]
+    pub fn crashed(&self) -> Option<usize> {
+        self.workers.iter().position(|worker| worker.phase == Phase::Crashed)
+    }
+
+    /// The first worker that is still running, and whether it keeps sending requests.
+    pub(super) fn unfinished(&self) -> (usize, bool) {
+        let running = (0..self.workers.len()).find(|index| self.is_busy(*index)).unwrap_or(self.turn);
+        let worker = &self.workers[running];
+        (running, worker.repeats.in_a_row > 0 || self.steps.len() >= STEPS_MAX)
+    }
+
+    fn set_time(&mut self, now: Duration) {
+        self.now = Ms::try_from(now).unwrap_or(Ms::MAX).max(self.now);
+    }
+
+    fn is_paused(&self, worker: usize) -> bool {
+        self.pause.as_ref().is_some_and(|pause| pause.worker == worker)
+    }
+
+    /// Whether a worker's code runs, or one of its requests is still to arrive.
+    fn is_busy(&self, worker: usize) -> bool {
+        let Worker { phase, queue, .. } = &self.workers[worker];
+        !self.is_paused(worker) && (*phase == Phase::Running || !queue.is_empty())
+    }
+
+    fn is_over(&self) -> bool {
+        let is_done = |worker: &Worker| matches!(worker.phase, Phase::Ended | Phase::Crashed);
+        self.workers.iter().all(|worker| is_done(worker) && worker.queue.is_empty())
+    }
+
+    /// The workers' indexes, beginning with this one.
+    fn workers_from(&self, first: usize) -> impl Iterator<Item = usize> + use<> {
+        let count = self.workers.len();
+        (first..first + count).map(move |index| index % count)
+    }
+
+    /// When the oldest request of this worker arrives, unless the worker is paused.
+    fn next_arrival(&self, worker: usize) -> Option<Ms> {
+        let oldest = self.workers[worker].queue.front().filter(|_| !self.is_paused(worker));
+        oldest.map(|sent| sent.arrives_at)
+    }
+
+    fn next_to_serve(&self) -> Option<usize> {
+        let has_arrived = |worker: &usize| self.next_arrival(*worker).is_some_and(|at| at <= self.now);
+        self.workers_from(self.turn).find(has_arrived)
+    }
+
+    fn next_to_start(&self) -> Option<usize> {
+        let start = self.schedule.start;
+        let waiting = self.workers_from(start.first).find(|worker| self.workers[*worker].phase == Phase::NotStarted)?;
+        // A worker that starts right after the waking meets what the woken one has done, such as a wrong release.
+        (start.together || self.has_woken || self.is_quiet()).then_some(waiting)
+    }
+
+    /// When the next lease expires that nobody is going to renew or release.
+    fn next_expiry(&self) -> Option<Ms> {
+        let paused = self.pause.as_ref().map(|pause| pause.worker);
+        let stopped = [paused, self.crashed()].into_iter().flatten();
+        let expiry = |worker: usize| {
+            self.services.next_expiry(self.now, |holder| holder == self.plan.workers[worker])
+        };
+        stopped.filter_map(expiry).min()
+    }
+
+    /// Whether nothing else can happen until a worker starts or wakes.
+    fn is_quiet(&self) -> bool {
+        let is_pause_new = self.pause.as_ref().is_some_and(|pause| self.now < pause.since.plus(PAUSE_MIN));
+        if is_pause_new || self.next_expiry().is_some() {
+            return false;
+        }
+        let is_waiting = |worker: usize| !self.is_busy(worker) || self.workers[worker].repeats.in_a_row >= POLLS_MAX;
+        (0..self.workers.len()).all(is_waiting) || self.now >= self.last_news.plus(SILENCE_MAX)
+    }
+
+    /// The next time at which something changes without a timer of the workers.
+    fn deadline(&self) -> Ms {
+        let arrivals = (0..self.workers.len()).filter_map(|worker| self.next_arrival(worker));
+        let times = arrivals
+            .chain(self.next_expiry())
+            .chain(self.pause.as_ref().map(|pause| pause.since.plus(PAUSE_MIN)))
+            .chain([self.last_news.plus(SILENCE_MAX)]);
+        times.filter(|time| *time > self.now).min().unwrap_or(Ms::MAX)
+    }
+
+    /// Lets a worker's oldest request arrive, unless the worker is paused or crashes just before.
+    fn serve(&mut self, worker: usize) -> Option<(RequestId, Reply)> {
+        self.turn = worker;
+        let sent = self.workers[worker].queue.pop_front()?;
+        if let Some(point) = sent.point {
+            if self.pauses_at(point) {
+                self.begin_pause(worker, sent);
+                return None;
+            }
+            if self.has_fault(Fault::Crash, point) {
+                self.crash(worker, &sent);
+                return None;
+            }
+        }
+
+        let mut reply = self.services.answer(self.now, &self.plan.workers[worker], &sent.request);
+        if reply.has_written() && sent.point.is_some_and(|point| self.has_fault(Fault::LostReply, point)) {
+            self.add_trouble(Some(Fault::LostReply), worker, &sent);
+            reply = Reply::Lost;
+        }
+        let sender = &mut self.workers[worker];
+        sender.has_excuse |= reply.is_refusal();
+        let is_repeat = sender.repeats.record(self.now, &sent.request, &reply);
+
+        // The timeline needs a repeat only if it has changed something, as a renewal does.
+        let is_question = matches!(sent.request.call, Call::Check { .. } | Call::Read | Call::Recorded);
+        let has_changed = !is_question && !reply.is_refusal();
+        if has_changed || !is_repeat {
+            self.add_step(worker, StepEvent::Answered(sent.request, reply.clone()));
+        }
+        if !is_repeat {
+            self.last_news = self.now;
+            self.offer_to_wake();
+        }
+        Some((sent.id, reply))
+    }
+
+    /// Whether the schedule goes this way here. If it has left this decision open, the other way is a branch.
+    fn decide(&mut self, branch: Schedule, is_open: bool) -> bool {
+        if branch == self.schedule {
+            self.decisions_left -= 1;
+            return true;
+        }
+        if is_open && self.decisions_left == 0 {
+            self.branches.push(branch);
+        }
+        false
+    }
+
+    fn pauses_at(&mut self, point: Point) -> bool {
+        let branch = Schedule { pause: Some(point), ..self.schedule };
+        !self.has_woken && self.decide(branch, self.schedule.pause.is_none())
+    }
+
+    fn has_fault(&mut self, fault: Fault, point: Point) -> bool {
+        let branch = Schedule { fault: Some((fault, point)), ..self.schedule };
+        self.decide(branch, self.schedule.fault.is_none() && self.plan.faults.contains(&fault))
+    }
+
+    fn offer_to_wake(&mut self) {
+        let Some(pause) = &mut self.pause else { return };
+        pause.chances += 1;
+        let branch = Schedule { wake: Some(pause.chances), ..self.schedule };
+        if self.decide(branch, self.schedule.wake.is_none()) {
+            self.wake();
+        }
+    }
+
+    /// The paused worker may also wake when one of its leases has just expired, and nobody has taken the lock yet.
+    fn notice_expiry(&mut self) {
+        let Some(pause) = &mut self.pause else { return };
+        let has_expired = pause.expiry.is_some_and(|expiry| expiry <= self.now);
+        let name = &self.plan.workers[pause.worker];
+        pause.expiry = self.services.next_expiry(self.now, |holder| holder == name);
+        if has_expired {
+            self.offer_to_wake();
+        }
+    }
+
+    fn begin_pause(&mut self, worker: usize, held: Sent) {
+        self.add_trouble(None, worker, &held);
+        self.add_step(worker, StepEvent::Paused);
+        self.workers[worker].queue.push_front(held);
+        self.pause = Some(Pause { worker, since: self.now, chances: 0, expiry: None });
+    }
+
+    fn wake(&mut self) {
+        let Some(Pause { worker, .. }) = self.pause.take() else { return };
+        self.add_step(worker, StepEvent::Woken);
+        self.has_woken = true;
+        self.turn = worker;
+        self.last_news = self.now;
+    }
+
+    fn crash(&mut self, worker: usize, unsent: &Sent) {
+        self.add_trouble(Some(Fault::Crash), worker, unsent);
+        self.add_step(worker, StepEvent::Crashed);
+        self.workers[worker].phase = Phase::Crashed;
+        self.workers[worker].queue.clear();
+    }
+
+    fn add_trouble(&mut self, fault: Option<Fault>, worker: usize, sent: &Sent) {
+        self.workers[worker].has_excuse = true;
+        self.troubles.push(Trouble { fault, worker, id: sent.id, call: sent.request.call.name() });
+    }
+
+    fn add_step(&mut self, worker: usize, event: StepEvent) {
+        self.steps.push(Step { at: self.now, worker, event });
+    }
+}
+
+fn has_valid_lease(call: &Call) -> bool {
+    let (Call::Acquire { lease: Some(length) } | Call::Renew { lease: Some(length), .. }) = *call else {
+        return true;
+    };
+    let is_whole = length.subsec_nanos().is_multiple_of(1_000_000);
+    length == Lease::FOREVER || (is_whole && !length.is_zero() && length <= LEASE_MAX.into())
+}
