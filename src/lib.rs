@@ -28,8 +28,7 @@
 //!
 //! [`LockService`] and [`Store`] take names and your own type of value. They cover renewals, sources of
 //! tokens, retries, and backups, and `{:?}` prints their state. A `LockService` can [follow your test's
-//! clock](LockService::with_clock), such as tokio's paused time. In the repository, `docs/library.md` walks through both types, and then
-//! uses them in a unit test of a worker.
+//! clock](LockService::with_clock), such as tokio's paused time. In the repository, `docs/library.md` walks through both types.
 //!
 //! The only guarantee is that a row gets no write after one with a higher token. The highest token that a row has
 //! seen is its *watermark*, and until that is 42, the store accepts 41. So a holder *raises* the watermark before it
@@ -50,6 +49,11 @@
 //!
 //! Fencing can't undo a write, doesn't give you exactly-once, doesn't span two stores, and can't
 //! help if the lock service hands out equal tokens.
+//!
+//! # Test your own worker
+//!
+//! With the feature `tokio`, `test::EveryPause` runs your own async workers under every single long pause. A failure has
+//! the line at which a worker was paused, and the run as a timeline. `docs/workers.md` is its guide.
 //!
 //! # The three state machines
 //!
@@ -110,6 +114,7 @@
 #![cfg_attr(doctest, doc = include_str!("../README.md"))]
 #![cfg_attr(doctest, doc = include_str!("../README.zh.md"))]
 #![cfg_attr(doctest, doc = include_str!("../docs/library.md"))]
+#![cfg_attr(doctest, doc = include_str!("../docs/workers.md"))]
 
 mod check;
 #[doc(hidden)]

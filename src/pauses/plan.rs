@@ -1,8 +1,6 @@
 //! What a test asks for, and the limits of a test.
 
-use crate::{
-    facade::Store, ids::ValueId, lang::Lang, time::Ms, timeline::ast::Harm, word::words,
-};
+use crate::{facade::Store, ids::ValueId, lang::Lang, time::Ms, timeline::ast::Harm, word::words};
 
 /// The lease of a request that names none, as in a timeline.
 pub(super) const DEFAULT_LEASE: Ms = Ms(10_000);
@@ -13,7 +11,7 @@ pub(super) const STEPS_MAX: usize = 10_000;
 /// Requests in one run, and timers that fire in it: this many of each.
 pub(super) const TURNS_MAX: u32 = 100_000;
 /// Requests in all runs together.
-pub(super) const REQUESTS_MAX: u32 = 2_000_000;
+pub(super) const REQUESTS_MAX: u32 = 1_000_000;
 
 words! {
     /// A fault that a run can have beside its pause.

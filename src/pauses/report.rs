@@ -125,7 +125,9 @@ impl Complaint<'_> {
             Self::KeepsSending(_) | Self::Stuck(_) => FailureKind::NeverEnds,
             Self::Unrepeatable { .. } => FailureKind::Unrepeatable,
             Self::NeverMet | Self::MetOnlyOnLock => FailureKind::NothingAtRisk,
-            Self::TooManyRequests { .. } | Self::TooLarge(_) | Self::Disagreement => FailureKind::Stopped,
+            Self::TooManyRequests { .. } | Self::TooLarge(_) | Self::Disagreement => {
+                FailureKind::Stopped
+            }
         }
     }
 
@@ -152,7 +154,9 @@ impl Complaint<'_> {
                     zh: "{worker}申请的租约不能用。测试里的租约必须是整数毫秒，从1ms到{longest}，或者永不过期。",
                     en: "{worker} asked for a lease that a test can't have. A lease lasts whole milliseconds from 1ms to {longest}, or for ever.")
             }
-            Self::Check(error) => say!(lang, zh: "你的检查没有通过：{error}", en: "Your check failed: {error}"),
+            Self::Check(error) => {
+                say!(lang, zh: "你的检查没有通过：{error}", en: "Your check failed: {error}")
+            }
             Self::Threw { worker, error } => say!(lang,
                 zh: "{worker}没有被暂停，也没有被拒绝，却出错了：{error}\n如果这是正常结果，请在测试里捕获，再作为返回值。",
                 en: "{worker} threw, although it wasn't paused or refused anything: {error}\nIf that's an ordinary result, catch it in the test, and return it."),
@@ -194,7 +198,13 @@ impl Complaint<'_> {
 
     /// The failure of a test that no single run is to blame for.
     pub(super) fn failure(&self, runs: u32, lang: Lang) -> Failure {
-        Failure { kind: self.kind(), message: self.sentence(lang), timeline: None, replay: None, runs }
+        Failure {
+            kind: self.kind(),
+            message: self.sentence(lang),
+            timeline: None,
+            replay: None,
+            runs,
+        }
     }
 }
 
@@ -219,7 +229,8 @@ pub(super) fn trouble(trouble: &Trouble, plan: &Plan, pause: Ms, places: &[Strin
     if places.is_empty() {
         return say!(lang, zh: "{what}。", en: "{what}.");
     }
-    let place = places[..places.len().min(PLACES_MAX)].join(pick!(lang, zh: "，调用自", en: ", called from "));
+    let place = places[..places.len().min(PLACES_MAX)]
+        .join(pick!(lang, zh: "，调用自", en: ", called from "));
     say!(lang, zh: "{what}（{place}）。", en: "{what} ({place}).")
 }
 
@@ -269,7 +280,8 @@ pub(super) fn passed(plan: &Plan, runs: u32) -> String {
     }
 
     let (runs, workers) = (grouped(runs.into()), plan.workers.len());
-    let (tried, untried): (Vec<Fault>, Vec<Fault>) = Fault::ALL.into_iter().partition(|fault| plan.faults.contains(fault));
+    let (tried, untried): (Vec<Fault>, Vec<Fault>) =
+        Fault::ALL.into_iter().partition(|fault| plan.faults.contains(fault));
     let tried = match tried[..] {
         [] => "",
         [Fault::Crash] => pick!(lang, zh: "、一次崩溃", en: " and one crash"),
@@ -279,7 +291,9 @@ pub(super) fn passed(plan: &Plan, runs: u32) -> String {
     let untried = match untried[..] {
         [] => pick!(lang, zh: "两次故障", en: "two faults"),
         [Fault::Crash] => pick!(lang, zh: "两次应答丢失、崩溃", en: "two lost replies, crashes"),
-        [Fault::LostReply] => pick!(lang, zh: "两次崩溃、应答丢失", en: "two crashes, lost replies"),
+        [Fault::LostReply] => {
+            pick!(lang, zh: "两次崩溃、应答丢失", en: "two crashes, lost replies")
+        }
         _ => pick!(lang, zh: "崩溃、应答丢失", en: "crashes, lost replies"),
     };
     let mut lines = vec![
@@ -296,7 +310,8 @@ pub(super) fn passed(plan: &Plan, runs: u32) -> String {
             en: "Only lost writes, doubled writes and rejected lock holders were judged. Results and values need a check of your own."));
     }
     if !plan.allowed.is_empty() {
-        let allowed = plan.allowed.iter().copied().map(Harm::as_text).collect::<Vec<_>>().join(", ");
+        let allowed =
+            plan.allowed.iter().copied().map(Harm::as_text).collect::<Vec<_>>().join(", ");
         lines.push(say!(lang, zh: "已允许：{allowed}。", en: "Allowed: {allowed}."));
     }
     lines.join("\n")

@@ -19,18 +19,32 @@ pub struct Request {
 
 /// What a request asks for. `grant` is the [number](Lease::number) of a lease.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "each variant is the method of that name in `LockService` or `Store`")]
+#[expect(
+    missing_docs,
+    reason = "each variant is the method of that name in `LockService` or `Store`"
+)]
 pub enum Call {
-    Acquire { lease: Option<Duration> },
-    Renew { grant: u32, lease: Option<Duration> },
-    Check { grant: u32 },
-    Release { grant: u32 },
+    Acquire {
+        lease: Option<Duration>,
+    },
+    Renew {
+        grant: u32,
+        lease: Option<Duration>,
+    },
+    Check {
+        grant: u32,
+    },
+    Release {
+        grant: u32,
+    },
     /// Frees the lock, whoever holds it.
     ReleaseUnchecked,
     /// Takes the next number of the lock's counter, apart from any grant.
     Mint,
     Read,
-    Raise { token: Token },
+    Raise {
+        token: Token,
+    },
     Write(WriteCall),
     Recorded,
 }

@@ -45,14 +45,20 @@ impl Schedule {
     /// Runs with less trouble come first, so that a failure needs all of its trouble. Late pauses come before early
     /// ones, because a worker writes last.
     fn rank(&self) -> impl Ord {
-        let troubles = (self.fault.is_some(), self.pause.is_some());
+        let troubles = (
+            self.pause.is_some(),
+            self.pause.is_some() && self.fault.is_some(),
+            self.fault.is_some(),
+        );
         let pause = self.pause.map(|point| (point.worker, Reverse(point.request)));
         (troubles, self.start, pause, self.wake, self.fault)
     }
 
     /// Reads what `Display` has written for a test with this many workers.
     pub(super) fn parse(text: &str, workers: usize) -> Option<Self> {
-        let worker = |number: &str| number.parse::<usize>().ok()?.checked_sub(1).filter(|index| *index < workers);
+        let worker = |number: &str| {
+            number.parse::<usize>().ok()?.checked_sub(1).filter(|index| *index < workers)
+        };
         let point = |text: &str| {
             let (number, request) = text.split_once('.')?;
             Some(Point { worker: worker(number)?, request: request.parse().ok()? })

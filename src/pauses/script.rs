@@ -13,6 +13,7 @@ use super::{
 use crate::{
     facade::{Lease, Written},
     ids::ValueId,
+    lang::say,
     store::{Policy, Reason},
     time::Ms,
     timeline::grammar::reason_word,
@@ -110,7 +111,8 @@ impl Script {
         };
 
         // Workers come first, so that they keep their names.
-        let workers: Vec<String> = (0..plan.workers.len()).map(|worker| writer.worker(worker)).collect();
+        let workers: Vec<String> =
+            (0..plan.workers.len()).map(|worker| writer.worker(worker)).collect();
         let mut header = writer.declarations();
         let mut lines = Vec::new();
         for Step { at, worker, event } in steps {
@@ -143,7 +145,9 @@ fn length(at: Ms, lease: &Lease) -> Ms {
 /// A lock is declared with its first lease, or with `forever` if it has such a lease, because no request can name that.
 fn declared_leases(steps: &[Step]) -> BTreeMap<&str, Ms> {
     let mut leases: BTreeMap<&str, Option<Ms>> = BTreeMap::new();
-    for (at, request, reply) in answers(steps).filter(|(_, request, _)| request.call.is_about_lock()) {
+    for (at, request, reply) in
+        answers(steps).filter(|(_, request, _)| request.call.is_about_lock())
+    {
         let declared = leases.entry(&request.target).or_default();
         if let Reply::Lease(lease) = reply
             && (declared.is_none() || lease.expires_at == Lease::FOREVER)
@@ -153,7 +157,9 @@ fn declared_leases(steps: &[Step]) -> BTreeMap<&str, Ms> {
     }
 
     // A raise needs a lock, even if its token comes from elsewhere.
-    if leases.is_empty() && answers(steps).any(|(_, request, _)| matches!(request.call, Call::Raise { .. })) {
+    if leases.is_empty()
+        && answers(steps).any(|(_, request, _)| matches!(request.call, Call::Raise { .. }))
+    {
         leases.insert("L", None);
     }
     leases.into_iter().map(|(lock, lease)| (lock, lease.unwrap_or(DEFAULT_LEASE))).collect()
@@ -202,7 +208,10 @@ impl<'s> Writer<'s> {
     fn declarations(&mut self) -> Vec<String> {
         let mut lines = Vec::new();
         for (lock, lease) in &self.leases {
-            lines.push(format!("lock {}  lease {lease}", self.subjects.name(Subject::Lock(lock), lock)));
+            lines.push(format!(
+                "lock {}  lease {lease}",
+                self.subjects.name(Subject::Lock(lock), lock)
+            ));
         }
 
         let mut rows = Vec::new();
@@ -212,7 +221,17 @@ impl<'s> Writer<'s> {
         }
         if !rows.is_empty() {
             let name = self.subjects.name(Subject::Store, "DB");
-            lines.push(format!("store {name}  accepts {}  rows {}", self.style.policy, rows.join(", ")));
+            lines.push(format!(
+                "store {name}  accepts {}  rows {}",
+                self.style.policy,
+                rows.join(", ")
+            ));
+        }
+        let own_policy = self.plan.store.policy();
+        if own_policy != self.style.policy {
+            lines.push(say!(self.plan.lang,
+                zh: "# 存储本来是{own_policy}，但有的写入没有带上最近一次读到的行。被拒绝的写入写成了注释。",
+                en: "# The store accepts {own_policy}, but a write didn't carry its latest read. Rejected writes are comments."));
         }
         lines.extend(self.plan.allowed.iter().map(|harm| format!("allow {harm}")));
         lines
@@ -254,7 +273,13 @@ impl<'s> Writer<'s> {
         statement
     }
 
-    fn write(&mut self, worker: usize, request: &'s Request, write: &'s WriteCall, reply: &Reply) -> String {
+    fn write(
+        &mut self,
+        worker: usize,
+        request: &'s Request,
+        write: &'s WriteCall,
+        reply: &Reply,
+    ) -> String {
         let client = &self.clients[worker];
         // A rejected retry is no harm, unlike a rejected write of the holder. An applied one only sets the same value again.
         if reply.is_refusal() && client.last_write == Some(request) {
@@ -263,7 +288,8 @@ impl<'s> Writer<'s> {
         let depends = write.read.is_some() || (!write.is_blind && self.style.infers_reads);
         let is_from_read = depends && client.read_rows.contains(request.target.as_str());
 
-        let mut statement = format!("write {} row {}", self.value(write.value), self.row(&request.target));
+        let mut statement =
+            format!("write {} row {}", self.value(write.value), self.row(&request.target));
         if is_from_read {
             statement += " from read";
         }
@@ -304,7 +330,8 @@ impl<'s> Writer<'s> {
 
     fn expectation(&mut self, call: &Call, reply: &Reply) -> String {
         match (call, reply) {
-            (Call::Acquire { .. }, Reply::Lease(Lease { token, .. })) | (_, Reply::Token(token)) => {
+            (Call::Acquire { .. }, Reply::Lease(Lease { token, .. }))
+            | (_, Reply::Token(token)) => {
                 format!("token={token}")
             }
             (Call::Release { .. } | Call::ReleaseUnchecked, Reply::Lease(_)) => String::new(),
@@ -312,7 +339,9 @@ impl<'s> Writer<'s> {
             (_, Reply::Denied(_)) => "denied".to_owned(),
             (_, Reply::Row(row)) => self.read_value(row.value),
             (_, Reply::Recorded(value)) => self.read_value(*value),
-            (_, Reply::Raised | Reply::Written(Written::Applied(_)) | Reply::Lost) => "accepted".to_owned(),
+            (_, Reply::Raised | Reply::Written(Written::Applied(_)) | Reply::Lost) => {
+                "accepted".to_owned()
+            }
             (_, Reply::Written(Written::Replayed(_))) => "replayed".to_owned(),
             (_, Reply::Rejected(Reason::KeyReused)) => "rejected key-reused".to_owned(),
             (_, Reply::Rejected(reason)) => format!("rejected {}", reason_word((*reason).into())),
@@ -341,13 +370,16 @@ impl<'s> Writer<'s> {
         let lock = request.target.as_str();
         match (&request.call, reply) {
             (Call::Acquire { .. } | Call::Renew { .. }, Reply::Lease(lease)) => {
-                let belief = Belief { grant: lease.number, token: Some(lease.token), is_released: false };
+                let belief =
+                    Belief { grant: lease.number, token: Some(lease.token), is_released: false };
                 client.beliefs.insert(lock, belief);
             }
             (Call::Release { .. } | Call::ReleaseUnchecked, _) => {
                 client.beliefs.entry(lock).and_modify(|belief| belief.is_released = true);
             }
-            (_, Reply::Token(token)) => client.beliefs.entry(lock).or_default().token = Some(*token),
+            (_, Reply::Token(token)) => {
+                client.beliefs.entry(lock).or_default().token = Some(*token)
+            }
             (Call::Write(_), _) => client.last_write = Some(request),
             _ => {}
         }

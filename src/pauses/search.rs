@@ -50,7 +50,8 @@ impl Search {
     /// # Errors
     /// If the plan has a wrong setting.
     pub fn new(plan: Plan) -> Result<Self, Failure> {
-        let waiting = first_schedules(&plan).map_err(|complaint| complaint.failure(0, plan.lang))?;
+        let waiting =
+            first_schedules(&plan).map_err(|complaint| complaint.failure(0, plan.lang))?;
         Ok(Self {
             plan: Arc::new(plan),
             waiting,
@@ -75,7 +76,12 @@ impl Search {
     ///
     /// # Errors
     /// If the run fails the test.
-    pub fn judge(&mut self, trial: &Trial, check_error: Option<&str>, driver: &dyn Driver) -> Result<(), Failure> {
+    pub fn judge(
+        &mut self,
+        trial: &Trial,
+        check_error: Option<&str>,
+        driver: &dyn Driver,
+    ) -> Result<(), Failure> {
         self.runs += 1;
         self.requests += trial.requests;
         let judgement = Judgement { plan: &self.plan, trial, driver, runs: self.runs };
@@ -109,7 +115,11 @@ impl Search {
         let complaint = if !self.waiting.is_empty() {
             Complaint::TooManyRequests { runs: *runs }
         } else if is_at_risk {
-            return Ok(Pass { runs: *runs, requests: *requests, message: report::passed(plan, *runs) });
+            return Ok(Pass {
+                runs: *runs,
+                requests: *requests,
+                message: report::passed(plan, *runs),
+            });
         } else if self.has_met_on_lock {
             Complaint::MetOnlyOnLock
         } else {
@@ -166,7 +176,8 @@ fn first_schedules(plan: &Plan) -> Result<BTreeSet<Schedule>, Complaint<'_>> {
         let schedule = Schedule::parse(replay, count).ok_or(Complaint::UnreadableReplay(replay))?;
         return Ok(BTreeSet::from([schedule]));
     }
-    let starts = (0..count).flat_map(|first| [false, true].map(|together| Start { together, first }));
+    let starts =
+        (0..count).flat_map(|first| [false, true].map(|together| Start { together, first }));
     Ok(starts.map(Schedule::plain).collect())
 }
 
@@ -202,12 +213,15 @@ impl Judgement<'_> {
                 let complaint = Complaint::InvalidLease(&self.plan.workers[worker]);
                 return Err(complaint.failure(self.runs, self.plan.lang));
             }
-            (Some(Stop::Endless), (worker, true)) => Complaint::KeepsSending(&self.plan.workers[worker]),
+            (Some(Stop::Endless), (worker, true)) => {
+                Complaint::KeepsSending(&self.plan.workers[worker])
+            }
             (Some(Stop::Endless), (worker, false)) => Complaint::Stuck(&self.plan.workers[worker]),
         };
 
         let steps = &self.trial.steps;
-        let last_trouble = steps.iter().rposition(|step| !matches!(step.event, StepEvent::Answered(..)));
+        let last_trouble =
+            steps.iter().rposition(|step| !matches!(step.event, StepEvent::Answered(..)));
         let shown = steps.len().min(last_trouble.unwrap_or(0) + ENDLESS_STEPS_SHOWN);
         Err(self.complain(&complaint, self.story(&steps[..shown], true)))
     }
@@ -222,7 +236,8 @@ impl Judgement<'_> {
         let Some((worker, call, target)) = requests.difference(first).chain(missing).next() else {
             return Ok(());
         };
-        let complaint = Complaint::Unrepeatable { worker: &self.plan.workers[*worker], call, target };
+        let complaint =
+            Complaint::Unrepeatable { worker: &self.plan.workers[*worker], call, target };
         Err(complaint.failure(self.runs, self.plan.lang))
     }
 
@@ -237,7 +252,8 @@ impl Judgement<'_> {
         }
 
         let thrown = self.trial.thrown.as_ref();
-        let thrown = thrown.map(|(worker, error)| Complaint::Threw { worker: &self.plan.workers[*worker], error });
+        let thrown = thrown
+            .map(|(worker, error)| Complaint::Threw { worker: &self.plan.workers[*worker], error });
         let complaint = thrown.or(check_error.map(Complaint::Check));
         let Some(harm) = story.harm() else {
             return complaint.map_or(Ok(()), |complaint| Err(self.complain(&complaint, story)));
@@ -260,7 +276,13 @@ impl Judgement<'_> {
         self.failure(complaint.kind(), headline, &story.spread_out(), Vec::new())
     }
 
-    fn failure(&self, kind: FailureKind, headline: String, story: &Story, remarks: Vec<String>) -> Failure {
+    fn failure(
+        &self,
+        kind: FailureKind,
+        headline: String,
+        story: &Story,
+        remarks: Vec<String>,
+    ) -> Failure {
         let Self { plan, trial, driver, runs } = *self;
         let lang = plan.lang;
         let timeline = story.to_text(lang);
@@ -281,6 +303,12 @@ impl Judgement<'_> {
         }
         lines.extend(remarks);
         lines.push(report::how_to_replay(&driver.replay_option(&replay), lang));
-        Failure { kind, message: lines.join("\n"), timeline: Some(timeline), replay: Some(replay), runs }
+        Failure {
+            kind,
+            message: lines.join("\n"),
+            timeline: Some(timeline),
+            replay: Some(replay),
+            runs,
+        }
     }
 }

@@ -47,7 +47,8 @@ impl Services {
 
         Ok(match request.call {
             Call::Acquire { lease } => {
-                let request = LockRequest { lock: target, client: worker, lease, client_clock: None };
+                let request =
+                    LockRequest { lock: target, client: worker, lease, client_clock: None };
                 self.hold(locks.request(request)?)
             }
             Call::Renew { grant, lease: Some(length) } => {

@@ -18,7 +18,8 @@ use crate::{
 };
 
 /// The least time between two steps of a failure's timeline. The longest one that changes nothing else is taken.
-const GAPS_MS: [u32; 14] = [600_000, 60_000, 10_000, 5_000, 2_000, 1_000, 500, 200, 100, 50, 20, 10, 5, 1];
+const GAPS_MS: [u32; 14] =
+    [600_000, 60_000, 10_000, 5_000, 2_000, 1_000, 500, 200, 100, 50, 20, 10, 5, 1];
 /// A gap is at most this part of the run, so that the pause stays the longest thing in its picture.
 const RUN_TO_GAP_MIN: u32 = 10;
 /// A run in which no time passes is spread out as if it took this long.
@@ -33,7 +34,12 @@ pub(super) struct Story {
 }
 
 impl Story {
-    pub(super) fn new(plan: &Plan, steps: &[Step], infers_reads: bool, describe: &dyn Fn(ValueId) -> String) -> Self {
+    pub(super) fn new(
+        plan: &Plan,
+        steps: &[Step],
+        infers_reads: bool,
+        describe: &dyn Fn(ValueId) -> String,
+    ) -> Self {
         let style = Style { policy: plan.store.policy(), infers_reads, describe };
         let story = Self::of_script(Script::new(plan, steps, style));
         if story.has_same_answers() || !matches!(style.policy, Policy::Version | Policy::Content) {
@@ -56,7 +62,11 @@ impl Story {
 
     /// Why the timeline can't be run, as when it has too many rows.
     pub(super) fn error(&self, lang: Lang) -> Option<String> {
-        self.parsed.diagnostics.iter().find(|found| found.severity == Severity::Error).map(|error| error.message(lang))
+        self.parsed
+            .diagnostics
+            .iter()
+            .find(|found| found.severity == Severity::Error)
+            .map(|error| error.message(lang))
     }
 
     /// The worst harm of the run that isn't allowed.
@@ -97,10 +107,14 @@ impl Story {
     /// The sentence about this harm.
     pub(super) fn headline(&self, harm: Harm, lang: Lang) -> String {
         let timeline = &self.parsed.timeline;
-        let is_about_harm = |verdict: &&crate::verdict::Verdict| Problem::from(harm) == Problem::Property(verdict.property);
+        let is_about_harm = |verdict: &&crate::verdict::Verdict| {
+            Problem::from(harm) == Problem::Property(verdict.property)
+        };
         match self.run.verdicts.iter().find(is_about_harm) {
             // A run's headline names the worst harm, even if that is allowed.
-            Some(verdict) if !timeline.allowed.is_empty() => wording::verdict(verdict, &self.run, &timeline.cast, lang),
+            Some(verdict) if !timeline.allowed.is_empty() => {
+                wording::verdict(verdict, &self.run, &timeline.cast, lang)
+            }
             _ => wording::headline(&Headline::of(&self.parsed, &self.run), &timeline.cast, lang),
         }
     }
@@ -154,7 +168,8 @@ fn pause_length(script: &Script, times: &[Ms]) -> Ms {
         let index = script.lines.iter().position(|line| is_meant(&line.kind));
         index.map_or(times.last().copied().unwrap_or_default(), |index| times[index])
     };
-    time_of(|kind| matches!(kind, LineKind::Wake)).minus(time_of(|kind| matches!(kind, LineKind::Pause)))
+    time_of(|kind| matches!(kind, LineKind::Wake))
+        .minus(time_of(|kind| matches!(kind, LineKind::Pause)))
 }
 
 const ARROW: &str = "\t-> ";
@@ -165,9 +180,15 @@ fn text(script: &Script, gap: Ms) -> String {
     for (line, at) in script.lines.iter().zip(&times) {
         let worker = &line.worker;
         let (start, expected) = match &line.kind {
-            LineKind::Statement(statement, expected) => (format!("{at}\t{worker} {statement}"), expected.as_str()),
-            LineKind::Comment(statement, expected) => (format!("#\t{worker} {statement}"), expected.as_str()),
-            LineKind::Pause => (format!("{at}\t{worker} pause {}", pause_length(script, &times)), ""),
+            LineKind::Statement(statement, expected) => {
+                (format!("{at}\t{worker} {statement}"), expected.as_str())
+            }
+            LineKind::Comment(statement, expected) => {
+                (format!("#\t{worker} {statement}"), expected.as_str())
+            }
+            LineKind::Pause => {
+                (format!("{at}\t{worker} pause {}", pause_length(script, &times)), "")
+            }
             LineKind::Wake => continue,
         };
         text += &start;
@@ -191,7 +212,9 @@ fn aligned(text: &str) -> Vec<String> {
 
     let align = |cells: &Vec<&str>| match cells[..] {
         [time, statement] => format!("{time:time_width$}  {statement}"),
-        [time, statement, answer] => format!("{time:time_width$}  {statement:statement_width$}  {answer}"),
+        [time, statement, answer] => {
+            format!("{time:time_width$}  {statement:statement_width$}  {answer}")
+        }
         _ => cells.concat(),
     };
     rows.iter().map(align).collect()

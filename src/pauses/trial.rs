@@ -76,7 +76,9 @@ pub(super) struct Trouble {
 pub(super) enum Stop {
     /// The run has reached a limit on its time, its requests or its timers.
     Endless,
-    InvalidLease { worker: usize },
+    InvalidLease {
+        worker: usize,
+    },
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
@@ -263,7 +265,8 @@ impl Trial {
 
     /// The first worker that is still running, and whether it keeps sending requests.
     pub(super) fn unfinished(&self) -> (usize, bool) {
-        let running = (0..self.workers.len()).find(|index| self.is_busy(*index)).unwrap_or(self.turn);
+        let running =
+            (0..self.workers.len()).find(|index| self.is_busy(*index)).unwrap_or(self.turn);
         let worker = &self.workers[running];
         (running, worker.repeats.in_a_row > 0 || self.steps.len() >= STEPS_MAX)
     }
@@ -300,13 +303,16 @@ impl Trial {
     }
 
     fn next_to_serve(&self) -> Option<usize> {
-        let has_arrived = |worker: &usize| self.next_arrival(*worker).is_some_and(|at| at <= self.now);
+        let has_arrived =
+            |worker: &usize| self.next_arrival(*worker).is_some_and(|at| at <= self.now);
         self.workers_from(self.turn).find(has_arrived)
     }
 
     fn next_to_start(&self) -> Option<usize> {
         let start = self.schedule.start;
-        let waiting = self.workers_from(start.first).find(|worker| self.workers[*worker].phase == Phase::NotStarted)?;
+        let waiting = self
+            .workers_from(start.first)
+            .find(|worker| self.workers[*worker].phase == Phase::NotStarted)?;
         // A worker that starts right after the waking meets what the woken one has done, such as a wrong release.
         (start.together || self.has_woken || self.is_quiet()).then_some(waiting)
     }
@@ -323,11 +329,14 @@ impl Trial {
 
     /// Whether nothing else can happen until a worker starts or wakes.
     fn is_quiet(&self) -> bool {
-        let is_pause_new = self.pause.as_ref().is_some_and(|pause| self.now < pause.since.plus(PAUSE_MIN));
+        let is_pause_new =
+            self.pause.as_ref().is_some_and(|pause| self.now < pause.since.plus(PAUSE_MIN));
         if is_pause_new || self.next_expiry().is_some() {
             return false;
         }
-        let is_waiting = |worker: usize| !self.is_busy(worker) || self.workers[worker].repeats.in_a_row >= POLLS_MAX;
+        let is_waiting = |worker: usize| {
+            !self.is_busy(worker) || self.workers[worker].repeats.in_a_row >= POLLS_MAX
+        };
         (0..self.workers.len()).all(is_waiting) || self.now >= self.last_news.plus(SILENCE_MAX)
     }
 
@@ -357,7 +366,9 @@ impl Trial {
         }
 
         let mut reply = self.services.answer(self.now, &self.plan.workers[worker], &sent.request);
-        if reply.has_written() && sent.point.is_some_and(|point| self.has_fault(Fault::LostReply, point)) {
+        if reply.has_written()
+            && sent.point.is_some_and(|point| self.has_fault(Fault::LostReply, point))
+        {
             self.add_trouble(Some(Fault::LostReply), worker, &sent);
             reply = Reply::Lost;
         }
@@ -366,7 +377,8 @@ impl Trial {
         let is_repeat = sender.repeats.record(self.now, &sent.request, &reply);
 
         // The timeline needs a repeat only if it has changed something, as a renewal does.
-        let is_question = matches!(sent.request.call, Call::Check { .. } | Call::Read | Call::Recorded);
+        let is_question =
+            matches!(sent.request.call, Call::Check { .. } | Call::Read | Call::Recorded);
         let has_changed = !is_question && !reply.is_refusal();
         if has_changed || !is_repeat {
             self.add_step(worker, StepEvent::Answered(sent.request, reply.clone()));
@@ -453,7 +465,8 @@ impl Trial {
 }
 
 fn has_valid_lease(call: &Call) -> bool {
-    let (Call::Acquire { lease: Some(length) } | Call::Renew { lease: Some(length), .. }) = *call else {
+    let (Call::Acquire { lease: Some(length) } | Call::Renew { lease: Some(length), .. }) = *call
+    else {
         return true;
     };
     let is_whole = length.subsec_nanos().is_multiple_of(1_000_000);

@@ -40,44 +40,67 @@ pub struct LockClient(Connection);
 impl LockClient {
     /// Asks for a lock once, with a lease of 10 seconds.
     #[track_caller]
-    pub fn acquire(&self, lock: &str) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
+    pub fn acquire(
+        &self,
+        lock: &str,
+    ) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
         self.ask(lock, Call::Acquire { lease: None })
     }
 
     /// Asks for a lock once, with a lease of up to 8 hours, or [for ever](Lease::FOREVER).
     #[track_caller]
-    pub fn acquire_for(&self, lock: &str, lease: Duration) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
+    pub fn acquire_for(
+        &self,
+        lock: &str,
+        lease: Duration,
+    ) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
         self.ask(lock, Call::Acquire { lease: Some(lease) })
     }
 
     /// Extends a lease to its full length from now.
     #[track_caller]
-    pub fn renew(&self, lease: &Lease) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
+    pub fn renew(
+        &self,
+        lease: &Lease,
+    ) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
         self.ask(&lease.lock, Call::Renew { grant: lease.number, lease: None })
     }
 
     /// Renews a lease so that it ends this long from now.
     #[track_caller]
-    pub fn renew_for(&self, lease: &Lease, length: Duration) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
+    pub fn renew_for(
+        &self,
+        lease: &Lease,
+        length: Duration,
+    ) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
         self.ask(&lease.lock, Call::Renew { grant: lease.number, lease: Some(length) })
     }
 
     /// Asks whether a lease is still valid.
     #[track_caller]
-    pub fn check(&self, lease: &Lease) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
+    pub fn check(
+        &self,
+        lease: &Lease,
+    ) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
         self.ask(&lease.lock, Call::Check { grant: lease.number })
     }
 
     /// Ends a lease, unless it has already ended.
     #[track_caller]
-    pub fn release(&self, lease: &Lease) -> impl Future<Output = Result<(), LockError>> + Send + use<> {
+    pub fn release(
+        &self,
+        lease: &Lease,
+    ) -> impl Future<Output = Result<(), LockError>> + Send + use<> {
         let released = self.ask(&lease.lock, Call::Release { grant: lease.number });
         async { released.await.map(drop) }
     }
 
     /// Frees a lock whoever holds it, like a plain `DEL` in Redis.
     #[track_caller]
-    pub fn release_unchecked(&self, lock: &str) -> impl Future<Output = Result<(), LockError>> + Send + use<> {
+    pub fn release_unchecked(
+        &self,
+        lock: &str,
+    ) -> impl Future<Output = Result<(), LockError>> + Send + use<> {
         let released = self.ask(lock, Call::ReleaseUnchecked);
         async { released.await.map(drop) }
     }
@@ -95,7 +118,11 @@ impl LockClient {
     }
 
     #[track_caller]
-    fn ask(&self, lock: &str, call: Call) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
+    fn ask(
+        &self,
+        lock: &str,
+        call: Call,
+    ) -> impl Future<Output = Result<Lease, LockError>> + Send + use<> {
         let reply = self.0.send(lock, call);
         async {
             match reply.await {
@@ -120,7 +147,9 @@ impl fmt::Display for WriteError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Rejected(reason) => reason.fmt(f),
-            Self::NoReply => f.write_str("the store's reply got lost, so the write may have been applied"),
+            Self::NoReply => {
+                f.write_str("the store's reply got lost, so the write may have been applied")
+            }
         }
     }
 }
@@ -180,7 +209,11 @@ impl<V: Clone + PartialEq + Send> StoreClient<V> {
 
     /// Raises a row's watermark, so that lower tokens are rejected from now on.
     #[track_caller]
-    pub fn raise(&self, row: &str, token: Token) -> impl Future<Output = Result<(), Reason>> + Send + use<V> {
+    pub fn raise(
+        &self,
+        row: &str,
+        token: Token,
+    ) -> impl Future<Output = Result<(), Reason>> + Send + use<V> {
         let reply = self.connection.send(row, Call::Raise { token });
         async {
             match reply.await {
@@ -193,34 +226,58 @@ impl<V: Clone + PartialEq + Send> StoreClient<V> {
 
     /// Writes with a token. For a write without one, pass `None`.
     #[track_caller]
-    pub fn write<T: Into<Option<Token>>>(&self, row: &str, value: V, token: T) -> impl Future<Output = Result<(), WriteError>> + Send + use<V, T> {
+    pub fn write<T: Into<Option<Token>>>(
+        &self,
+        row: &str,
+        value: V,
+        token: T,
+    ) -> impl Future<Output = Result<(), WriteError>> + Send + use<V, T> {
         let written = self.submit(&StoreRequest::new(row, token.into()), value);
         async { written.await.map(drop) }
     }
 
     /// Writes with a token, or `None`, and an idempotency key.
     #[track_caller]
-    pub fn write_with_key<T: Into<Option<Token>>>(&self, row: &str, value: V, token: T, key: &str) -> impl Future<Output = Result<Written<V>, WriteError>> + Send + use<V, T> {
+    pub fn write_with_key<T: Into<Option<Token>>>(
+        &self,
+        row: &str,
+        value: V,
+        token: T,
+        key: &str,
+    ) -> impl Future<Output = Result<Written<V>, WriteError>> + Send + use<V, T> {
         self.submit(&StoreRequest { key: Some(key), ..StoreRequest::new(row, token.into()) }, value)
     }
 
     /// Writes if the row is still as it was read: a compare-and-set.
     #[track_caller]
-    pub fn write_if_unchanged(&self, row: &str, value: V, read: &Versioned<V>) -> impl Future<Output = Result<(), WriteError>> + Send + use<V> {
-        let written = self.submit(&StoreRequest { read: Some(read), ..StoreRequest::new(row, None) }, value);
+    pub fn write_if_unchanged(
+        &self,
+        row: &str,
+        value: V,
+        read: &Versioned<V>,
+    ) -> impl Future<Output = Result<(), WriteError>> + Send + use<V> {
+        let written =
+            self.submit(&StoreRequest { read: Some(read), ..StoreRequest::new(row, None) }, value);
         async { written.await.map(drop) }
     }
 
     /// Writes, with all that a request can name, such as an operation number.
     #[track_caller]
-    pub fn submit(&self, request: &StoreRequest<'_, V>, value: V) -> impl Future<Output = Result<Written<V>, WriteError>> + Send + use<V> {
+    pub fn submit(
+        &self,
+        request: &StoreRequest<'_, V>,
+        value: V,
+    ) -> impl Future<Output = Result<Written<V>, WriteError>> + Send + use<V> {
         let id = |value: &V| lock(&self.values).id(value);
         let write = WriteCall {
             value: id(&value),
             token: request.token,
             operation: request.operation,
             key: request.key.map(str::to_owned),
-            read: request.read.map(|read| Versioned { value: read.value.as_ref().map(id), version: read.version }),
+            read: request.read.map(|read| Versioned {
+                value: read.value.as_ref().map(id),
+                version: read.version,
+            }),
             is_blind: self.is_blind,
         };
         let reply = self.connection.send(request.row, Call::Write(write));
@@ -228,7 +285,9 @@ impl<V: Clone + PartialEq + Send> StoreClient<V> {
         async move {
             match reply.await {
                 Reply::Written(Written::Applied(_)) => Ok(Written::Applied(value)),
-                Reply::Written(Written::Replayed(id)) => Ok(Written::Replayed(lock(&values).get(id))),
+                Reply::Written(Written::Replayed(id)) => {
+                    Ok(Written::Replayed(lock(&values).get(id)))
+                }
                 Reply::Rejected(reason) => Err(WriteError::Rejected(reason)),
                 Reply::Lost => Err(WriteError::NoReply),
                 other => wrong_reply(&other),

@@ -18,7 +18,10 @@ use std::{
     collections::BTreeMap,
     mem::take,
     pin::Pin,
-    sync::{Arc, Mutex, mpsc::{self, RecvTimeoutError}},
+    sync::{
+        Arc, Mutex,
+        mpsc::{self, RecvTimeoutError},
+    },
     thread,
 };
 use tokio::{
@@ -33,7 +36,8 @@ const BLOCKED_MAX: Duration = Duration::from_secs(2);
 /// As much as a main thread has. A debug build keeps large futures on the stack.
 const STACK_BYTES: usize = 8 << 20;
 
-pub(super) type WorkerFn<V, T> = Arc<dyn Fn(Worker<V>) -> Pin<Box<dyn Future<Output = T>>> + Send + Sync>;
+pub(super) type WorkerFn<V, T> =
+    Arc<dyn Fn(Worker<V>) -> Pin<Box<dyn Future<Output = T>>> + Send + Sync>;
 
 /// What became of the workers that have ended, by name.
 pub(super) struct Outcomes<T> {
@@ -95,7 +99,8 @@ pub(super) fn run_trial<V: Send + 'static, T: Send + 'static>(
         }
     };
 
-    let Session { mut trial, places, .. } = lock(&run.session).take().expect("only this function ends a session");
+    let Session { mut trial, places, .. } =
+        lock(&run.session).take().expect("only this function ends a session");
     if is_blocked {
         trial.give_up();
     }
@@ -119,7 +124,8 @@ impl<V: Send + 'static, T: 'static> Run<V, T> {
         };
         let mut builder = Builder::new_current_thread();
         builder.enable_all().start_paused(true).on_thread_park(on_park);
-        let runtime = builder.build_local(LocalOptions::default()).expect("a runtime can be started");
+        let runtime =
+            builder.build_local(LocalOptions::default()).expect("a runtime can be started");
 
         runtime.block_on(async {
             let start = Instant::now();
@@ -127,7 +133,9 @@ impl<V: Send + 'static, T: 'static> Run<V, T> {
             let mut deadline = end_of_day;
             loop {
                 match timeout_at(deadline, receiver.recv()).await {
-                    Ok(Some(Next::Start(worker))) => drop(spawn_local(Arc::clone(&self).work(worker))),
+                    Ok(Some(Next::Start(worker))) => {
+                        drop(spawn_local(Arc::clone(&self).work(worker)))
+                    }
                     Ok(Some(Next::Reply(request, reply))) => {
                         if let Some(session) = &mut *lock(&self.session) {
                             session.deliver(request, reply);

@@ -149,12 +149,16 @@ where
         let mut search = Search::new(self.plan.clone())?;
         while let Some(trial) = search.next_trial() {
             (self.before_run)();
-            let ended = run_trial(trial, &self.plan.workers, self.first_values.clone(), &self.worker);
+            let ended =
+                run_trial(trial, &self.plan.workers, self.first_values.clone(), &self.worker);
 
             let mut check_error = None;
             if ended.trial.is_complete() {
                 let Outcomes { results, panics } = ended.outcomes;
-                let rows = ended.trial.rows().map(|(row, value)| (row.to_owned(), ended.values.get(value)));
+                let rows = ended
+                    .trial
+                    .rows()
+                    .map(|(row, value)| (row.to_owned(), ended.values.get(value)));
                 let crashed = ended.trial.crashed().map(|worker| self.plan.workers[worker].clone());
                 let ending = Ending { rows: rows.collect(), results, panics, crashed };
                 let checked = catch_unwind(AssertUnwindSafe(|| (self.check)(&ending)));

@@ -95,7 +95,12 @@ impl Session {
         }
     }
 
-    fn send(&mut self, worker: usize, request: Request, caller: &'static Location<'static>) -> oneshot::Receiver<Reply> {
+    fn send(
+        &mut self,
+        worker: usize,
+        request: Request,
+        caller: &'static Location<'static>,
+    ) -> oneshot::Receiver<Reply> {
         let now = self.start().elapsed();
         let ticket = self.trial.send(now, worker, request);
         if ticket.is_hit {
@@ -117,7 +122,11 @@ pub(super) struct Connection {
 impl Connection {
     /// Sends a request when the future is first polled. An `async fn` can't track its caller.
     #[track_caller]
-    pub(super) fn send(&self, target: &str, call: Call) -> impl Future<Output = Reply> + Send + use<> {
+    pub(super) fn send(
+        &self,
+        target: &str,
+        call: Call,
+    ) -> impl Future<Output = Reply> + Send + use<> {
         let caller = Location::caller();
         let Self { session, worker } = self.clone();
         let request = Request { target: target.to_owned(), call };

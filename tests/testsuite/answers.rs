@@ -480,3 +480,16 @@ fn a_job_that_ran_twice_only_by_its_name_is_explained() {
     assert_eq!(overlap.answer, Broken);
     assert!(words::long_answer(&overlap, Lang::En).ends_with("add `allow job-ran-twice`."));
 }
+
+#[test]
+fn a_lease_or_a_token_of_its_own_is_never_called_safe() {
+    let story = "lock L\nstore S  accepts token >= seen\n0s A acquire\n1s A raise\n2s A check\n3s A write \"a\"\n\
+        11s B acquire\n12s B write \"b\"\n";
+    assert_eq!(tried(story).answer, Safe);
+    for (plain, own) in [("A acquire", "A acquire lease 5s"), ("A raise", "A raise with token 1")] {
+        let text = story.replace(plain, own);
+        let report = tried(&text);
+        assert_eq!((report.answer, report.reason), (NothingToBreak, Some(Reason::NotModelled)));
+        assert_eq!(tried(&text.replace("token >= seen", "any")).answer, Broken);
+    }
+}

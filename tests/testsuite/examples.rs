@@ -2,6 +2,8 @@
 
 #[path = "../../examples/compare_policies.rs"]
 mod compare_policies;
+#[path = "../../examples/every_pause.rs"]
+mod every_pause;
 #[path = "../../examples/fenced_store.rs"]
 mod fenced_store;
 #[path = "../../examples/run_timeline.rs"]
@@ -10,6 +12,11 @@ mod run_timeline;
 #[test]
 fn compare_policies_runs() {
     compare_policies::main();
+}
+
+#[test]
+fn every_pause_runs() {
+    every_pause::main().expect("a key makes each payment count once");
 }
 
 #[test]

@@ -91,7 +91,8 @@ fn the_core_and_quizzes_have_no_clock_no_randomness_and_no_browser() {
     let pure = [root.join("src"), root.join("crates/lesson/src")];
     // The driver behind the feature `tokio` needs a thread, to notice a worker that blocks.
     let driver = root.join("src/test/driver.rs");
-    let is_pure = |path: &Path| path != driver && pure.iter().any(|folder| path.starts_with(folder));
+    let is_pure =
+        |path: &Path| path != driver && pure.iter().any(|folder| path.starts_with(folder));
     let banned =
         ["std::time", "std::fs", "std::env", "std::thread", "wasm_bindgen", "web_sys", "println!"];
     for (path, text) in sources(&["rs"]).into_iter().filter(|(path, _)| is_pure(path)) {

@@ -20,11 +20,13 @@ pub fn measure(site: &Path, other: Option<&Path>) -> Outcome {
     run(bench("speed", &address, other)?.env("FENCELAB_CLI", target().join("release/fencelab")))
 }
 
-/// Times the machines in Rust, and right after that each call of the npm package.
+/// Times the machines in Rust, and right after that each call of the npm package. Then times tests of workers in both.
 pub fn measure_package() -> Outcome {
     npm::package()?;
     let in_rust = output(cargo().args(["bench", "--package", "fencelab", "--bench", "machines"]))?;
-    run(program("node").args(["web/npm/bench/speed.mjs", in_rust.trim()]))
+    run(program("node").args(["web/npm/bench/speed.mjs", in_rust.trim()]))?;
+    run(cargo().args(["bench", "--package", "fencelab", "--bench", "pauses"]))?;
+    run(program("node").arg("web/npm/bench/pauses.mjs"))
 }
 
 /// The command for a benchmark of the site at this address, and of another site to compare it with.

@@ -40,6 +40,8 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("  A: Acquires #!", "name-in-front", "Acquires"),
     ("  check then write +1 #!", "then-write", ""),
     ("  renew then write +1 #!", "then-write", ""),
+    ("  acquire lease 5s #!", "option-of-timelines", ""),
+    ("  raise with token 9 #!", "option-of-timelines", ""),
     ("  lock L #!", "unknown-action", "acquire L"),
     ("  try read #!", "unknown-setting", ""),
     ("  repeat 0: read #!", "bad-number", ""),

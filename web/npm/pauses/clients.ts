@@ -80,18 +80,28 @@ export function lockClient(connection: Connection): LockClient {
 
   /** Renews, checks or releases. Returns the lease, unless it has ended. */
   async function useLease(method: Method, lease: unknown) {
-    const { lock, ...details } = connection.checked(() => check.object(lease, "lease", "await locks.acquire({ lock })", readLease));
+    const { lock, ...details } = connection.checked(() =>
+      check.object(lease, "lease", "await locks.acquire({ lock })", readLease),
+    );
     const reply = await connection.send(method, lock, details);
     return reply.kind === "lease" ? leaseOf(lock, reply) : undefined;
   }
 
-  const sendAbout = (method: Method, lock: unknown) => connection.send(method, connection.checked(() => check.name(lock, "lock")));
+  const sendAbout = (method: Method, lock: unknown) =>
+    connection.send(
+      method,
+      connection.checked(() => check.name(lock, "lock")),
+    );
 
   return {
     async acquire(request) {
-      const { lock, lease } = connection.checked(() => check.object(request, "request", "{ lock, lease: 10_000 }", readAcquire));
+      const { lock, lease } = connection.checked(() =>
+        check.object(request, "request", "{ lock, lease: 10_000 }", readAcquire),
+      );
       const reply = (await connection.send("acquire", lock, { lease })) as ReplyOf<"lease" | "held">;
-      return reply.kind === "held" ? { granted: false, reason: "held", by: reply.by } : { granted: true, ...leaseOf(lock, reply) };
+      return reply.kind === "held"
+        ? { granted: false, reason: "held", by: reply.by }
+        : { granted: true, ...leaseOf(lock, reply) };
     },
     async renew(request) {
       const lease = await useLease("renew", request);
@@ -123,7 +133,10 @@ export function storeClient(connection: Connection): StoreClient<unknown> {
       return { value: values.get(reply.value), version: reply.version };
     },
     async recorded(key) {
-      const reply = await connection.send("recorded", connection.checked(() => check.name(key, "key")));
+      const reply = await connection.send(
+        "recorded",
+        connection.checked(() => check.name(key, "key")),
+      );
       return values.get((reply as ReplyOf<"recorded">).value);
     },
     async raise(request) {
@@ -140,7 +153,9 @@ export function storeClient(connection: Connection): StoreClient<unknown> {
         case "recorded":
           return { accepted: true, replayed: true, recorded: values.get(reply.value) };
         case "lost":
-          throw Object.assign(new Error("the store's reply got lost, so the write may have been applied"), { code: "no-reply" });
+          throw Object.assign(new Error("the store's reply got lost, so the write may have been applied"), {
+            code: "no-reply",
+          });
         default:
           return { accepted: true, replayed: false };
       }

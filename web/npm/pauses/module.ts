@@ -23,19 +23,19 @@ export type Reply = { id: number } & (
 export type Next = Reply | { kind: "start"; worker: number } | { kind: "wait"; until: number } | { kind: "end" };
 
 export type Method =
-  | "acquire"
-  | "renew"
-  | "check"
-  | "release"
-  | "releaseUnchecked"
-  | "mint"
-  | "row"
-  | "recorded"
-  | "raise";
+  "acquire" | "renew" | "check" | "release" | "releaseUnchecked" | "mint" | "row" | "recorded" | "raise";
 
 /** One run. Its requests are numbered from 0, and sending one returns whether the run's pause or fault hits it. */
 export interface Trial {
-  send(now: number, worker: number, method: Method, target: string, grant: number, lease?: number, token?: bigint): boolean;
+  send(
+    now: number,
+    worker: number,
+    method: Method,
+    target: string,
+    grant: number,
+    lease?: number,
+    token?: bigint,
+  ): boolean;
   write(
     now: number,
     worker: number,

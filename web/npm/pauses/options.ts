@@ -30,8 +30,15 @@ export function readOptions(given: check.Given) {
 
   return {
     workers: check.list(given["workers"], "options.workers", check.name),
-    run: check.callable(given["run"], "options.run", "({ locks, store }) => work(locks, store)") as (worker: Worker) => unknown,
-    store: check.object(given["store"] ?? { policy: "any" }, "options.store", '{ policy: "greater-or-equal" }', readStore),
+    run: check.callable(given["run"], "options.run", "({ locks, store }) => work(locks, store)") as (
+      worker: Worker,
+    ) => unknown,
+    store: check.object(
+      given["store"] ?? { policy: "any" },
+      "options.store",
+      '{ policy: "greater-or-equal" }',
+      readStore,
+    ),
     check: hook<(ending: Ending) => unknown>("check", "({ rows }) => assert(rows.stock >= 0)"),
     beforeRun: hook<() => unknown>("beforeRun", "() => mailbox.clear()"),
     faults: words("faults", FAULTS),

@@ -115,7 +115,18 @@ export class Run implements Describer {
       write: ({ row, value, token, operation, key, read, isBlind }) => {
         const readValue = read?.value === undefined ? undefined : values.id(read.value);
         return this.#request(() =>
-          trial.write(time.now, worker, row, values.id(value), token, operation, key, read?.version, readValue, isBlind),
+          trial.write(
+            time.now,
+            worker,
+            row,
+            values.id(value),
+            token,
+            operation,
+            key,
+            read?.version,
+            readValue,
+            isBlind,
+          ),
         );
       },
     };

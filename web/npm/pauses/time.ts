@@ -1,7 +1,7 @@
-// Virtual time for one run: fake timers, and a seeded `Math.random`.
+// Virtual time for the runs of one test: fake timers, and a seeded `Math.random`.
 //
-// A run never returns to the event loop. So no other test and no test runner ever sees the fake timers, and real I/O
-// can't finish in some runs and not in others.
+// Nothing returns to the event loop while they're installed. So no other test and no test runner ever sees the fake
+// timers, and real I/O can't finish in some runs and not in others.
 import timers from "node:timers";
 import { type Clock, withGlobal } from "@sinonjs/fake-timers";
 import { uniformFloat64 } from "pure-rand/distribution/uniformFloat64";
@@ -11,14 +11,21 @@ import { badArgument } from "../library/errors";
 /** Each run starts at the same date, so that a replay sees the same clock. */
 export const START = Date.UTC(2030, 0, 1);
 const SEED = 41;
+/** Installing the timers takes as long as a run, so they stay for this many runs. Then the event loop gets a turn. */
+const RUNS_PER_TURN = 50;
+/** More calls of `process.nextTick` in a row are taken for an endless loop. */
+const TICKS_MAX = 100_000;
 
 /** Node's own mock timers replace this property. */
 const { setImmediate } = timers;
 
 export class VirtualTime {
   readonly #fakeTimers: ReturnType<typeof withGlobal>;
+  readonly #realNextTick = process.nextTick;
+  readonly #realRandom = Math.random;
   #clock!: Clock;
-  #nextTick = process.nextTick;
+  /** How many runs have begun since the timers were installed. It's 0 while they aren't. */
+  #runs = 0;
   /** The timer that wakes the core, and its time. */
   #alarm: { timer: ReturnType<Clock["setTimeout"]>; at: number } | undefined;
 
@@ -37,31 +44,42 @@ export class VirtualTime {
     return this.#clock.now - START;
   }
 
-  /** Does the work of one run in virtual time. */
-  async during(work: () => Promise<void>): Promise<void> {
-    // In a task of its own, no other code has a promise or a tick waiting.
-    await new Promise((resolve) => setImmediate(resolve));
+  /** Goes to the start of a run. */
+  async begin(): Promise<void> {
+    if (this.#runs === RUNS_PER_TURN) this.leave();
+    if (this.#runs === 0) {
+      // In a task of its own, no other code has a promise or a tick waiting.
+      await new Promise((resolve) => setImmediate(resolve));
+      this.#clock = this.#fakeTimers.install({
+        now: START,
+        loopLimit: TICKS_MAX,
+        shouldClearNativeTimers: true,
+        toNotFake: ["queueMicrotask", "Intl"],
+      });
+    }
+    this.#runs += 1;
+    this.#clock.reset();
+    this.#alarm = undefined;
 
-    const realRandom = Math.random;
     const generator = xoroshiro128plus(SEED);
     // Without a jump, the first numbers of a small seed are all close to 1.
     generator.jump();
-    this.#alarm = undefined;
-    this.#clock = this.#fakeTimers.install({ now: START, toNotFake: ["queueMicrotask", "Intl"], shouldClearNativeTimers: true });
     Math.random = () => uniformFloat64(generator);
-    try {
-      await work();
-    } finally {
-      Math.random = realRandom;
-      this.#clock.uninstall();
-    }
+  }
+
+  /** Puts the real timers back. */
+  leave(): void {
+    if (this.#runs === 0) return;
+    this.#runs = 0;
+    Math.random = this.#realRandom;
+    this.#clock.uninstall();
   }
 
   /** Waits until every worker is blocked. Node runs a real tick only once all promises have settled. */
   async settle(): Promise<void> {
     do {
       this.#clock.runMicrotasks();
-      await new Promise((resolve) => this.#nextTick(resolve));
+      await new Promise((resolve) => this.#realNextTick(resolve));
     } while (this.#clock.jobs?.length);
   }
 
@@ -72,5 +90,20 @@ export class VirtualTime {
       this.#alarm = { timer: this.#clock.setTimeout(() => {}, until - this.now), at: until };
     }
     this.#clock.next();
+  }
+
+  /**
+   * Wraps a function of the user's that runs between two runs. It may be asynchronous and wait for anything, so it gets
+   * the real timers, unless it has shown that it's synchronous.
+   */
+  between<Inputs extends unknown[]>(hook: (...inputs: Inputs) => unknown): typeof hook {
+    let mayWait: boolean | undefined;
+    return (...inputs) => {
+      if (mayWait !== false) this.leave();
+      const result = hook(...inputs);
+      mayWait ||= typeof Object(result).then === "function";
+      if (mayWait) this.leave();
+      return result;
+    };
   }
 }

@@ -10,7 +10,9 @@ use crate::{
 use fencelab::{
     LockError, Store, Token, Versioned, Written,
     ids::ValueId,
-    pauses::{Call, Driver, Failure, Next, Plan, Reply, Request, RequestId, Search, Trial, WriteCall},
+    pauses::{
+        Call, Driver, Failure, Next, Plan, Reply, Request, RequestId, Search, Trial, WriteCall,
+    },
 };
 use serde::Serialize;
 use std::str::FromStr;
@@ -148,7 +150,12 @@ impl RawSearch {
     }
 
     /// Returns a failure, or `undefined`.
-    pub fn judge(&mut self, trial: &RawTrial, check_error: Option<String>, describer: &Describer) -> Outcome {
+    pub fn judge(
+        &mut self,
+        trial: &RawTrial,
+        check_error: Option<String>,
+        describer: &Describer,
+    ) -> Outcome {
         let judged = self.0.judge(&trial.0, check_error.as_deref(), describer);
         judged.map_or_else(failure, |()| Ok(JsValue::UNDEFINED))
     }
@@ -156,7 +163,9 @@ impl RawSearch {
     /// Returns a pass or a failure.
     pub fn finish(&self) -> Outcome {
         match self.0.finish() {
-            Ok(pass) => plain(&PassView { runs: pass.runs, requests: pass.requests, message: pass.message }),
+            Ok(pass) => {
+                plain(&PassView { runs: pass.runs, requests: pass.requests, message: pass.message })
+            }
             Err(error) => failure(error),
         }
     }
@@ -210,8 +219,16 @@ impl RawTrial {
         read_value: Option<u32>,
         is_blind: bool,
     ) -> bool {
-        let read = read_version.map(|version| Versioned { value: read_value.map(ValueId), version });
-        let write = WriteCall { value: ValueId(value), token: token.map(Token), operation, key, read, is_blind };
+        let read =
+            read_version.map(|version| Versioned { value: read_value.map(ValueId), version });
+        let write = WriteCall {
+            value: ValueId(value),
+            token: token.map(Token),
+            operation,
+            key,
+            read,
+            is_blind,
+        };
         self.0.send(duration(now), worker, Request { target: row, call: Call::Write(write) }).is_hit
     }
 

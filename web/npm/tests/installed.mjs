@@ -18,6 +18,8 @@ for (const { draw } of drawing) assert.match(draw(text), /<svg/);
 for (const plugin of ["fencelab/markdown-it", "fencelab/remark"])
   assert.equal(typeof (await import(plugin)).default, "function");
 assert.equal(typeof require("fencelab/markdown-it"), "function");
+for (const { everyPause } of [await import("fencelab/test"), require("fencelab/test")])
+  await everyPause({ workers: ["A", "B"], run: ({ store }) => store.write({ row: "x", value: 1 }) });
 await readFile("node_modules/fencelab/script/element.js");
 assert.match(await readFile("node_modules/fencelab/README.md", "utf8"), /^# fencelab\n/);
 // Without a page, it only has to be there.

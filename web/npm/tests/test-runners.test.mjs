@@ -17,6 +17,26 @@ const tests = (timers) => `
     ${timers}.useRealTimers();
   });
 
+  test("a failure names the worker's line, and the runner's own fake timers are refused", async () => {
+    const lineOf = (error) => error.stack.split("\\n")[1].match(/(\\w+\\.test\\.\\w+:\\d+):/)[1];
+    let line;
+    const options = {
+      workers: ["A", "B"],
+      async run({ store }) {
+        const { value } = await store.row("visits");
+        await new Promise((resolve) => setTimeout(resolve, Date.now() % 2));
+        line = lineOf(new Error()); await store.write({ row: "visits", value: value ?? 0 });
+      },
+      replay: "turns 1, pause 1.2",
+    };
+    const failure = await everyPause(options).catch((error) => error);
+    expect(failure.message).toContain("before its write arrives (" + line + ")");
+
+    ${timers}.useFakeTimers();
+    await expect(everyPause(options)).rejects.toThrow("useRealTimers");
+    ${timers}.useRealTimers();
+  });
+
   test("equality sees a store's values", () => {
     const store = (total) => new FencedStore("any", { rows: { account: { total, opened: new Date(0) } } });
     expect(store(1).row("account").value).toStrictEqual({ total: 1, opened: new Date(0) });
@@ -36,6 +56,7 @@ const tests = (timers) => `
 test("Jest with jsdom", () => {
   const requires = `
     const { FencedStore, LeaseManager, run } = require("fencelab");
+    const { everyPause } = require("fencelab/test");
     for (const entry of ["draw", "markdown-it", "element", "quiz"]) require("fencelab/" + entry);`;
   writeFileSync(join(place, "jest.test.cjs"), requires + tests("jest"));
   const config = { testEnvironment: "jsdom", testRegex: "jest.test.cjs", transform: {} };
@@ -45,6 +66,7 @@ test("Jest with jsdom", () => {
 test("Vitest with happy-dom", () => {
   const imports = `
     import { FencedStore, LeaseManager, run } from "fencelab";
+    import { everyPause } from "fencelab/test";
     import "fencelab/element";
     import "fencelab/quiz";
     import { expect, test, vi } from "vitest";`;

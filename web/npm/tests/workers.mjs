@@ -60,7 +60,9 @@ function askThenWrite(name, keyword, ask) {
     found: "acknowledged-write-lost",
     test: (isFixed) =>
       options(isFixed ? FENCE : "any", ({ locks, store }) =>
-        withLock(locks, (lease) => countVisit(store, lease.token, { raises: isFixed, beforeWrite: () => ask(locks, lease) })),
+        withLock(locks, (lease) =>
+          countVisit(store, lease.token, { raises: isFixed, beforeWrite: () => ask(locks, lease) }),
+        ),
       ),
     program: (isFixed) =>
       isFixed ? FENCED : scene("any") + block("A, B", "acquire", "read", keyword, `if granted: ${WRITE}`, "release"),
@@ -83,7 +85,9 @@ export const WORKERS = [
     name: "an unfenced read",
     found: "acknowledged-write-lost",
     test: (isFixed) =>
-      options(FENCE, ({ locks, store }) => withLock(locks, ({ token }) => countVisit(store, token, { raises: isFixed }))),
+      options(FENCE, ({ locks, store }) =>
+        withLock(locks, ({ token }) => countVisit(store, token, { raises: isFixed })),
+      ),
     program: (isFixed) =>
       isFixed ? FENCED : scene("token >= seen") + block("A, B", "acquire", "read", WRITE, "release"),
   },
@@ -107,7 +111,9 @@ export const WORKERS = [
     program(isFixed) {
       const under = (worker, lock) =>
         block(worker, `acquire ${lock}`, `raise under ${lock}`, "if rejected: stop", "read", `${WRITE} under ${lock}`);
-      return isFixed ? FENCED : scene("token >= seen", "lock Page\nlock Other") + under("A", "Page") + under("B", "Other");
+      return isFixed
+        ? FENCED
+        : scene("token >= seen", "lock Page\nlock Other") + under("A", "Page") + under("B", "Other");
     },
   },
   {
@@ -153,7 +159,8 @@ export const WORKERS = [
         async ({ locks, store }) => {
           const key = isFixed ? crypto.randomUUID() : undefined;
           const tryOnce = async ({ token }) =>
-            (await raise(store, token)) && (await store.write({ row, value: (await read(store)) + 1, token, key })).accepted;
+            (await raise(store, token)) &&
+            (await store.write({ row, value: (await read(store)) + 1, token, key })).accepted;
           while (!(await withLock(locks, tryOnce).catch(() => false))) await sleep(100);
           return true;
         },

@@ -93,7 +93,8 @@ impl Leases {
             }
         }
         for line in &timeline.lines {
-            if let Statement::Do(_, Action::Ask(Ask { lock, lease: Some(own), .. })) = line.statement
+            if let Statement::Do(_, Action::Ask(Ask { lock, lease: Some(own), .. })) =
+                line.statement
                 && let Some(given) = self.counterpart(timeline.cast.lock(lock).raw())
                 && own.value > given.lease.value
             {

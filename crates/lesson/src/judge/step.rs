@@ -306,9 +306,11 @@ impl Reader<'_> {
                     vec![guard(job.renewing.is_some(), "renewing"), guard(job.while_held, "held")]
                 }
                 Action::Ask(ask) => vec![guard(ask.kind == AskKind::Release, "checked")],
-                Action::Mint(_) | Action::Check(_) | Action::Raise { .. } | Action::Pause(_) | Action::Retry(_) => {
-                    Vec::new()
-                }
+                Action::Mint(_)
+                | Action::Check(_)
+                | Action::Raise { .. }
+                | Action::Pause(_)
+                | Action::Retry(_) => Vec::new(),
             },
             Statement::LockFault(_, LockFault::Restore { bump: bump @ 1.. }, _) => {
                 vec![guard(true, &format!("bump {bump}"))]

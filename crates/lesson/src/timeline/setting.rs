@@ -315,7 +315,11 @@ impl Facts<'_> {
                 }
                 return;
             }
-            Action::Mint(_) | Action::Check(_) | Action::Raise { .. } | Action::Pause(_) | Action::Read { .. } => {
+            Action::Mint(_)
+            | Action::Check(_)
+            | Action::Raise { .. }
+            | Action::Pause(_)
+            | Action::Read { .. } => {
                 return;
             }
         };

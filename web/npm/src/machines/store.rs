@@ -44,21 +44,22 @@ pub enum StoreRefusal {
 impl From<Reason> for StoreRefusal {
     fn from(reason: Reason) -> Self {
         match reason {
-        Reason::Stale { seen } => Self::Stale { seen },
-        Reason::Duplicate { seen } => Self::Duplicate { seen },
-        Reason::Missing => Self::Missing,
-        Reason::NotHolder { holder: Some(holder) } => Self::NotHolder { holder },
-        Reason::OldOperation { last } => Self::OldOperation { last },
-        Reason::NoKey => Self::NoKey,
-        Reason::KeyReused => Self::KeyReused,
-        Reason::Changed { version } => Self::Changed { version },
-        Reason::Exists => Self::Exists,
-        Reason::NoRow => Self::NoRow,
-        Reason::NotHolder { holder: None } | Reason::Null | Reason::BelowMin { .. } => {
-            unreachable!("this store has no lock of its own, no NULL and no minimum")
+            Reason::Stale { seen } => Self::Stale { seen },
+            Reason::Duplicate { seen } => Self::Duplicate { seen },
+            Reason::Missing => Self::Missing,
+            Reason::NotHolder { holder: Some(holder) } => Self::NotHolder { holder },
+            Reason::OldOperation { last } => Self::OldOperation { last },
+            Reason::NoKey => Self::NoKey,
+            Reason::KeyReused => Self::KeyReused,
+            Reason::Changed { version } => Self::Changed { version },
+            Reason::Exists => Self::Exists,
+            Reason::NoRow => Self::NoRow,
+            Reason::NotHolder { holder: None } | Reason::Null | Reason::BelowMin { .. } => {
+                unreachable!("this store has no lock of its own, no NULL and no minimum")
+            }
         }
     }
-}}
+}
 
 fn refusal(reason: Reason) -> JsValue {
     plain(&StoreRefusal::from(reason)).unwrap_throw()

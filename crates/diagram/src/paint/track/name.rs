@@ -128,7 +128,9 @@ fn verb(action: &Action, lang: Lang) -> &'static str {
         Action::Retry(_) => pick!(lang, zh: "重试", en: "retries"),
         Action::Mint(_) => pick!(lang, zh: "取号", en: "draws a token"),
         Action::Work(_) => pick!(lang, zh: "开始任务", en: "starts its job"),
-        Action::Check(_) | Action::CheckThenWrite(_) => pick!(lang, zh: "检查锁", en: "checks the lock"),
+        Action::Check(_) | Action::CheckThenWrite(_) => {
+            pick!(lang, zh: "检查锁", en: "checks the lock")
+        }
         Action::RenewThenWrite(_) => renews,
         Action::Ask(ask) => match ask.kind {
             AskKind::Acquire => pick!(lang, zh: "申请锁", en: "asks for the lock"),

@@ -62,6 +62,7 @@ fn a_longer_lease_is_no_fix_unless_it_is_the_solution() {
         ..Change::<String>::default()
     };
     assert!(item.grade(&watchdog.replace("10s", "60s")).is_pass());
+    assert!(!item.grade(&start.replace("A acquire", "A acquire lease 60s")).is_pass());
     for lease in ["60s", "forever"] {
         let answer = start.replace("10s", lease);
         assert_matches!(

@@ -1,0 +1,143 @@
+// `fencelab/test` on ten workers with real bugs, and its driver. `tests/testsuite/pauses.rs` tests the rules.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { folder, load } from "./support.mjs";
+import { compareAndSet, WORKERS } from "./workers.mjs";
+
+const { everyPause } = await load(folder, "test.js");
+const { draw, explore, run } = await load(folder, "draw.js");
+
+const failureOf = (options) =>
+  everyPause(options).then(
+    ({ message }) => assert.fail(message),
+    (failure) => failure,
+  );
+
+for (const { name, found, test: options, program } of WORKERS) {
+  test(`${name}: the bug is found, and the fix holds`, async () => {
+    const failure = await failureOf(options(false));
+    assert.equal(failure.kind, found === "check" ? "check" : "harm", failure.message);
+    assert.equal((await failureOf({ ...options(false), replay: failure.replay })).timeline, failure.timeline);
+    assert.ok(run(failure.timeline).passed);
+    assert.match(draw(failure.timeline), /^<svg/);
+    assert.match((await everyPause(options(true))).message, /^Held in \d+ runs of 2 workers/);
+    if (!program) return;
+
+    assert.ok(!run(failure.timeline).verdicts.find(({ property }) => property === found).holds);
+    assert.ok(explore(program(false)).broken.some(({ property }) => property === found));
+    assert.equal(explore(program(true)).answer, "safe");
+  });
+}
+
+test("a compare-and-set holds without any lock, but only if it compares", async () => {
+  await everyPause({ ...compareAndSet(true), workers: ["A", "B", "C"] });
+  assert.equal((await failureOf(compareAndSet(false))).kind, "harm");
+});
+
+/** Two workers that each do `work`, and then write the same row. */
+const workers = (work, more) => ({
+  workers: ["A", "B"],
+  async run(worker) {
+    await work(worker);
+    await worker.store.write({ row: "done", value: true, blind: true });
+  },
+  ...more,
+});
+
+const REAL = () => [setTimeout, Date, Math.random, process.nextTick, performance];
+
+test("a worker that never ends is told so, and the real timers come back", async () => {
+  const real = REAL();
+  const endless = [
+    [() => readFile(import.meta.filename), /^A never ends/],
+    [() => new Promise(() => setInterval(() => {}, 10)), /^A never ends/],
+    [
+      async ({ locks }) => {
+        while (!(await locks.acquire({ lock: "L", lease: Infinity })).granted);
+      },
+      /^B keeps sending requests/,
+    ],
+    [
+      async ({ locks }) => {
+        const lease = await locks.acquire({ lock: "L" });
+        setInterval(() => locks.renew(lease), 3_000);
+        await readFile(import.meta.filename);
+      },
+      /^A keeps sending requests/,
+    ],
+  ];
+  for (const [work, message] of endless) {
+    const failure = await failureOf(workers(work));
+    assert.deepEqual([failure.code, failure.kind], ["test-failed", "never-ends"]);
+    assert.match(failure.message, message);
+    assert.deepEqual(REAL(), real);
+  }
+});
+
+test("all of Node's ways to wait are virtual, and tests can run at the same time", async () => {
+  const waits = async () => {
+    const [date, now] = [Date.now(), performance.now()];
+    await sleep(60_000);
+    await new Promise((resolve) => process.nextTick(() => process.nextTick(resolve)));
+    await new Promise(setImmediate);
+    assert.deepEqual([Date.now() - date, performance.now() - now], [60_000, 60_000]);
+  };
+  const check = () => readFile(import.meta.filename).then(() => sleep(1));
+  const real = REAL();
+  const observer = setInterval(() => assert.deepEqual(REAL(), real), 1);
+  await Promise.all([everyPause(workers(waits)), everyPause(workers(waits, { check }))]).finally(() =>
+    clearInterval(observer),
+  );
+});
+
+test("a rival that polls for a row or spins for a lock makes no endless runs", async () => {
+  await everyPause(
+    workers(async ({ name, store }) => {
+      while (name === "A" && !(await store.row("done")).value) await sleep(100);
+    }),
+  );
+  await everyPause(
+    workers(async ({ locks }) => {
+      while (!(await locks.acquire({ lock: "L", lease: 1_000 })).granted);
+    }),
+  );
+});
+
+test("a row holds a copy, and a long value gets a short label", async () => {
+  const order = (state) => ({ state, items: ["kettle", "teapot"] });
+  const failure = await failureOf({
+    store: { policy: "content", rows: { order: order("new") } },
+    workers: ["A", "B"],
+    async run({ store }) {
+      const read = await store.row("order");
+      (await store.row("order")).value.items.length = 0;
+      assert.ok((await store.write({ row: "order", value: order("paid"), read })).accepted);
+    },
+    check: ({ rows }) => assert.deepEqual(rows.order, order("sent")),
+  });
+  assert.match(
+    failure.timeline,
+    /^# v2 = \{ items: \[ 'kettle', 'teapot' \], state: 'paid' \}\n.*A write "v2" row order from read +-> accepted/ms,
+  );
+  assert.equal(failure.cause.code, "ERR_ASSERTION");
+});
+
+test("a slip in a worker or in the options fails the test, even if the worker catches it", async () => {
+  const slip = new TypeError("a slip");
+  const thrown = await failureOf(workers(() => Promise.reject(slip), { lang: "zh" }));
+  assert.deepEqual([thrown.kind, thrown.cause], ["threw", slip]);
+  assert.match(thrown.message, /^A没有被暂停.*TypeError: a slip/);
+
+  const wrong = {
+    "request.token": workers(({ store }) => store.raise({ row: "done", token: 41 }).catch(() => {})),
+    lease: workers(({ locks }) => locks.release({ granted: false })),
+    "options.workers": { run() {} },
+    "options.fault": workers(() => {}, { fault: "crash" }),
+    "options.faults[0]": workers(() => {}, { faults: ["fire"] }),
+  };
+  for (const [argument, options] of Object.entries(wrong)) {
+    await assert.rejects(everyPause(options), { code: "bad-argument", argument });
+  }
+});
