@@ -6,11 +6,12 @@
 //!
 //! | file | job |
 //! |---|---|
+//! | `plan` | a test's settings and limits |
 //! | `request` | what a worker can ask, and the replies |
 //! | `services` | answers a request, with a `LockService` and a `Store` |
 //! | `schedule` | names one run: who starts, and where the pause and the fault are |
 //! | `repeats` | notices a worker that polls, so that it doesn't make endless runs |
-//! | `trial` | one run: who goes on next, and which other runs branch off |
+//! | `trial`, `step` | one run: who goes on next, what has happened, and which other runs branch off |
 //! | `labels`, `script` | write a run as a timeline |
 //! | `story` | lets the simulator run and judge that timeline |
 //! | `report` | words a pass or a failure |
@@ -25,11 +26,12 @@ mod schedule;
 mod script;
 mod search;
 mod services;
+mod step;
 mod story;
 mod trial;
 
 pub use plan::{Fault, Plan};
 pub use report::{Failure, FailureKind, Pass};
-pub use request::{Call, Reply, Request, WriteCall};
+pub use request::{Call, Reply, Request, RequestId, WriteCall};
 pub use search::{Driver, Search};
-pub use trial::{Next, RequestId, Ticket, Trial};
+pub use trial::{Next, Ticket, Trial};

@@ -2,7 +2,8 @@
 
 use super::{
     plan::{Fault, LEASE_MAX, Plan, REQUESTS_MAX, STEPS_MAX, TURNS_MAX},
-    trial::Trouble,
+    schedule::Hold,
+    step::{Trouble, TroubleKind},
 };
 use crate::{
     lang::{Lang, pick, say},
@@ -212,17 +213,22 @@ impl Complaint<'_> {
 pub(super) fn trouble(trouble: &Trouble, plan: &Plan, pause: Ms, places: &[String]) -> String {
     let (worker, call) = (Printable(&plan.workers[trouble.worker]), trouble.call);
     let lang = plan.lang;
-    let what = match trouble.fault {
-        None if pause == Ms::ZERO => say!(lang,
-            zh: "暂停一次：{worker}的{call}到达之前，停了一瞬间",
-            en: "One pause: {worker}, for a moment, before its {call} arrives"),
-        None => say!(lang,
-            zh: "暂停一次：{worker}的{call}到达之前，停了{pause}",
-            en: "One pause: {worker}, for {pause}, before its {call} arrives"),
-        Some(Fault::Crash) => say!(lang,
+    let length = if pause == Ms::ZERO {
+        say!(lang, zh: "一瞬间", en: "a moment")
+    } else {
+        pause.to_string()
+    };
+    let what = match trouble.kind {
+        TroubleKind::Pause(Hold::Request) => say!(lang,
+            zh: "暂停一次：{worker}的{call}到达之前，停了{length}",
+            en: "One pause: {worker}, for {length}, before its {call} arrives"),
+        TroubleKind::Pause(Hold::Reply) => say!(lang,
+            zh: "暂停一次：{worker}的{call}成功之后，停了{length}",
+            en: "One pause: {worker}, for {length}, right after its {call} has succeeded"),
+        TroubleKind::Fault(Fault::Crash) => say!(lang,
             zh: "崩溃一次：{worker}，在它的{call}之前",
             en: "One crash: {worker}, before its {call}"),
-        Some(Fault::LostReply) => say!(lang,
+        TroubleKind::Fault(Fault::LostReply) => say!(lang,
             zh: "丢一次应答：{worker}的{call}已经生效",
             en: "One lost reply: to {worker}'s {call}, which was applied"),
     };

@@ -8,6 +8,10 @@ use crate::{
 };
 use core::time::Duration;
 
+/// Counts the requests of a run from 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct RequestId(pub u32);
+
 /// A worker's request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Request {

@@ -12,6 +12,15 @@ pub(super) struct Start {
     pub(super) first: usize,
 }
 
+/// What a pause holds first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Hold {
+    /// The request, before it arrives.
+    Request,
+    /// The lock service's yes.
+    Reply,
+}
+
 /// One request of one worker.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Point {
@@ -23,8 +32,7 @@ pub(super) struct Point {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Schedule {
     pub(super) start: Start,
-    /// The request before which its worker is paused.
-    pub(super) pause: Option<Point>,
+    pub(super) pause: Option<(Hold, Point)>,
     /// The pause ends after this many other requests and expiries. Without it, the pause ends when nothing else can happen.
     pub(super) wake: Option<u32>,
     pub(super) fault: Option<(Fault, Point)>,
@@ -45,13 +53,10 @@ impl Schedule {
     /// Runs with less trouble come first, so that a failure needs all of its trouble. Late pauses come before early
     /// ones, because a worker writes last.
     fn rank(&self) -> impl Ord {
-        let troubles = (
-            self.pause.is_some(),
-            self.pause.is_some() && self.fault.is_some(),
-            self.fault.is_some(),
-        );
-        let pause = self.pause.map(|point| (point.worker, Reverse(point.request)));
-        (troubles, self.start, pause, self.wake, self.fault)
+        let troubles = usize::from(self.pause.is_some()) + usize::from(self.fault.is_some());
+        let hold = self.pause.map(|(hold, _)| hold);
+        let place = self.pause.map(|(_, point)| (point.worker, Reverse(point.request)));
+        (troubles, hold, self.start, place, self.wake, self.fault)
     }
 
     /// Reads what `Display` has written for a test with this many workers.
@@ -74,7 +79,8 @@ impl Schedule {
         let mut schedule = Self::plain(Start { together, first: worker(first)? });
         for part in parts {
             match part? {
-                ("pause", place) => schedule.pause = Some(point(place)?),
+                ("pause", place) => schedule.pause = Some((Hold::Request, point(place)?)),
+                ("pause-after", place) => schedule.pause = Some((Hold::Reply, point(place)?)),
                 ("wake", count) => schedule.wake = Some(count.parse().ok()?),
                 (fault, place) => schedule.fault = Some((fault.parse().ok()?, point(place)?)),
             }
@@ -106,8 +112,10 @@ impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let how = if self.start.together { "together" } else { "turns" };
         write!(f, "{how} {}", self.start.first + 1)?;
-        if let Some(point) = self.pause {
-            write!(f, ", pause {point}")?;
+        match self.pause {
+            Some((Hold::Request, point)) => write!(f, ", pause {point}")?,
+            Some((Hold::Reply, point)) => write!(f, ", pause-after {point}")?,
+            None => {}
         }
         if let Some(count) = self.wake {
             write!(f, ", wake {count}")?;

@@ -8,7 +8,7 @@ use super::{
     labels::Labels,
     plan::{DEFAULT_LEASE, Plan},
     request::{Call, Reply, Request, WriteCall},
-    trial::{Step, StepEvent},
+    step::{Step, StepEvent},
 };
 use crate::{
     facade::{Lease, Written},

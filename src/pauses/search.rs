@@ -3,10 +3,11 @@
 use super::{
     plan::{Plan, REQUESTS_MAX},
     report::{self, Complaint, Failure, FailureKind, Pass},
-    request::Call,
+    request::{Call, Reply, RequestId},
     schedule::{Schedule, Start},
+    step::{Step, StepEvent},
     story::Story,
-    trial::{RequestId, Step, StepEvent, Stop, Trial},
+    trial::{Stop, Trial},
 };
 use crate::{ids::ValueId, timeline::limits::WORKERS_MAX};
 use std::{collections::BTreeSet, sync::Arc};
@@ -189,7 +190,7 @@ fn requests_before_trouble(steps: &[Step]) -> Requests {
         if !matches!(request.call, Call::Renew { .. } | Call::Check { .. } | Call::Recorded) {
             requests.insert((*worker, request.call.name(), request.target.clone()));
         }
-        if *reply == super::Reply::Lost {
+        if *reply == Reply::Lost {
             break;
         }
     }

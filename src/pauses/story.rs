@@ -3,7 +3,7 @@
 use super::{
     plan::Plan,
     script::{LineKind, Script, Style},
-    trial::Step,
+    step::Step,
 };
 use crate::{
     explore::{Problem, PropertySet},

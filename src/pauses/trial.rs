@@ -7,24 +7,21 @@
 use super::{
     plan::{Fault, LEASE_MAX, Plan, STEPS_MAX, TURNS_MAX},
     repeats::Repeats,
-    request::{Call, Reply, Request},
-    schedule::{Point, Schedule},
+    request::{Call, Reply, Request, RequestId},
+    schedule::{Hold, Point, Schedule},
     services::Services,
+    step::{Step, StepEvent, Trouble, TroubleKind},
 };
 use crate::{facade::Lease, ids::ValueId, time::Ms};
 use core::time::Duration;
 use std::{collections::VecDeque, sync::Arc};
 
-/// Nothing waits for the end of a pause that is shorter than this.
+/// A pause lasts at least this long before another worker starts in it, or before it ends by itself.
 const PAUSE_MIN: Ms = Ms(1_000);
 /// A worker that has repeated itself this often in a row is taken to wait for another worker.
 const POLLS_MAX: u32 = 1_000;
 /// After this long without a new answer, all workers are taken to wait.
 const SILENCE_MAX: Ms = Ms(4 * 60 * 60 * 1_000);
-
-/// Counts the requests of a run from 0.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct RequestId(pub u32);
 
 /// What a driver learns when it passes on a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -46,29 +43,6 @@ pub enum Next {
     Wait(Ms),
     /// The run is over.
     End,
-}
-
-/// Something that has happened to a worker.
-pub(super) struct Step {
-    pub(super) at: Ms,
-    pub(super) worker: usize,
-    pub(super) event: StepEvent,
-}
-
-pub(super) enum StepEvent {
-    Answered(Request, Reply),
-    Paused,
-    Woken,
-    Crashed,
-}
-
-/// The pause or the fault of a run, and the request that it has hit.
-pub(super) struct Trouble {
-    /// `None` for the pause.
-    pub(super) fault: Option<Fault>,
-    pub(super) worker: usize,
-    pub(super) id: RequestId,
-    pub(super) call: &'static str,
 }
 
 /// Why a run was stopped before all of its workers had ended.
@@ -128,6 +102,8 @@ pub struct Trial {
     /// The worker whose requests go first.
     turn: usize,
     pause: Option<Pause>,
+    /// The reply that the paused worker gets when it wakes.
+    held_reply: Option<(RequestId, Reply)>,
     has_woken: bool,
     /// When a worker last started, woke or got a new answer.
     last_news: Ms,
@@ -153,6 +129,7 @@ impl Trial {
             now: Ms::ZERO,
             turn: schedule.start.first,
             pause: None,
+            held_reply: None,
             has_woken: false,
             last_news: Ms::ZERO,
             waits: 0,
@@ -188,7 +165,10 @@ impl Trial {
         let arrives_at = self.now.plus(sender.repeats.latency(self.now, &request));
         sender.queue.push_back(Sent { id, request, point, arrives_at });
 
-        let hit = [self.schedule.pause, self.schedule.fault.map(|(_, point)| point)];
+        let hit = [
+            self.schedule.pause.map(|(_, point)| point),
+            self.schedule.fault.map(|(_, point)| point),
+        ];
         Ticket { id, is_hit: point.is_some() && hit.contains(&point) }
     }
 
@@ -221,6 +201,9 @@ impl Trial {
 
         loop {
             self.notice_expiry();
+            if let Some((id, reply)) = self.held_reply.take_if(|_| self.pause.is_none()) {
+                return Next::Reply(id, reply);
+            }
             if let Some(worker) = self.next_to_serve() {
                 if let Some((id, reply)) = self.serve(worker) {
                     return Next::Reply(id, reply);
@@ -350,44 +333,52 @@ impl Trial {
         times.filter(|time| *time > self.now).min().unwrap_or(Ms::MAX)
     }
 
-    /// Lets a worker's oldest request arrive, unless the worker is paused or crashes just before.
+    /// Lets a worker's oldest request arrive. Returns the reply, unless the worker is paused or crashes at this request.
     fn serve(&mut self, worker: usize) -> Option<(RequestId, Reply)> {
         self.turn = worker;
         let sent = self.workers[worker].queue.pop_front()?;
-        if let Some(point) = sent.point {
-            if self.pauses_at(point) {
-                self.begin_pause(worker, sent);
-                return None;
-            }
-            if self.has_fault(Fault::Crash, point) {
-                self.crash(worker, &sent);
-                return None;
-            }
+        if self.pauses_at(Hold::Request, &sent) {
+            self.begin_pause(Hold::Request, worker, &sent);
+            self.workers[worker].queue.push_front(sent);
+            return None;
+        }
+        if self.has_fault(Fault::Crash, &sent) {
+            self.crash(worker, &sent);
+            return None;
         }
 
         let mut reply = self.services.answer(self.now, &self.plan.workers[worker], &sent.request);
-        if reply.has_written()
-            && sent.point.is_some_and(|point| self.has_fault(Fault::LostReply, point))
-        {
-            self.add_trouble(Some(Fault::LostReply), worker, &sent);
+        if reply.has_written() && self.has_fault(Fault::LostReply, &sent) {
+            self.add_trouble(TroubleKind::Fault(Fault::LostReply), worker, &sent);
             reply = Reply::Lost;
         }
+        self.record(worker, &sent.request, &reply);
+
+        let is_release = matches!(sent.request.call, Call::Release { .. } | Call::ReleaseUnchecked);
+        let confirms_lease = matches!(reply, Reply::Lease(_)) && !is_release;
+        if confirms_lease && self.pauses_at(Hold::Reply, &sent) {
+            self.begin_pause(Hold::Reply, worker, &sent);
+            self.held_reply = Some((sent.id, reply));
+            return None;
+        }
+        Some((sent.id, reply))
+    }
+
+    fn record(&mut self, worker: usize, request: &Request, reply: &Reply) {
         let sender = &mut self.workers[worker];
         sender.has_excuse |= reply.is_refusal();
-        let is_repeat = sender.repeats.record(self.now, &sent.request, &reply);
+        let is_repeat = sender.repeats.record(self.now, request, reply);
 
         // The timeline needs a repeat only if it has changed something, as a renewal does.
-        let is_question =
-            matches!(sent.request.call, Call::Check { .. } | Call::Read | Call::Recorded);
+        let is_question = matches!(request.call, Call::Check { .. } | Call::Read | Call::Recorded);
         let has_changed = !is_question && !reply.is_refusal();
         if has_changed || !is_repeat {
-            self.add_step(worker, StepEvent::Answered(sent.request, reply.clone()));
+            self.add_step(worker, StepEvent::Answered(request.clone(), reply.clone()));
         }
         if !is_repeat {
             self.last_news = self.now;
             self.offer_to_wake();
         }
-        Some((sent.id, reply))
     }
 
     /// Whether the schedule goes this way here. If it has left this decision open, the other way is a branch.
@@ -402,12 +393,17 @@ impl Trial {
         false
     }
 
-    fn pauses_at(&mut self, point: Point) -> bool {
-        let branch = Schedule { pause: Some(point), ..self.schedule };
-        !self.has_woken && self.decide(branch, self.schedule.pause.is_none())
+    fn pauses_at(&mut self, hold: Hold, sent: &Sent) -> bool {
+        let Some(point) = sent.point.filter(|_| !self.has_woken) else { return false };
+        // To the store, a held reply is like a pause before the next request. It only differs in what the worker does
+        // by itself, such as sending an email, and only the user's check sees that.
+        let can_matter = hold == Hold::Request || self.plan.has_check;
+        let branch = Schedule { pause: Some((hold, point)), ..self.schedule };
+        self.decide(branch, self.schedule.pause.is_none() && can_matter)
     }
 
-    fn has_fault(&mut self, fault: Fault, point: Point) -> bool {
+    fn has_fault(&mut self, fault: Fault, sent: &Sent) -> bool {
+        let Some(point) = sent.point else { return false };
         let branch = Schedule { fault: Some((fault, point)), ..self.schedule };
         self.decide(branch, self.schedule.fault.is_none() && self.plan.faults.contains(&fault))
     }
@@ -432,10 +428,9 @@ impl Trial {
         }
     }
 
-    fn begin_pause(&mut self, worker: usize, held: Sent) {
-        self.add_trouble(None, worker, &held);
+    fn begin_pause(&mut self, hold: Hold, worker: usize, sent: &Sent) {
+        self.add_trouble(TroubleKind::Pause(hold), worker, sent);
         self.add_step(worker, StepEvent::Paused);
-        self.workers[worker].queue.push_front(held);
         self.pause = Some(Pause { worker, since: self.now, chances: 0, expiry: None });
     }
 
@@ -448,15 +443,15 @@ impl Trial {
     }
 
     fn crash(&mut self, worker: usize, unsent: &Sent) {
-        self.add_trouble(Some(Fault::Crash), worker, unsent);
+        self.add_trouble(TroubleKind::Fault(Fault::Crash), worker, unsent);
         self.add_step(worker, StepEvent::Crashed);
         self.workers[worker].phase = Phase::Crashed;
         self.workers[worker].queue.clear();
     }
 
-    fn add_trouble(&mut self, fault: Option<Fault>, worker: usize, sent: &Sent) {
+    fn add_trouble(&mut self, kind: TroubleKind, worker: usize, sent: &Sent) {
         self.workers[worker].has_excuse = true;
-        self.troubles.push(Trouble { fault, worker, id: sent.id, call: sent.request.call.name() });
+        self.troubles.push(Trouble { kind, worker, id: sent.id, call: sent.request.call.name() });
     }
 
     fn add_step(&mut self, worker: usize, event: StepEvent) {

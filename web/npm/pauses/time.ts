@@ -58,6 +58,8 @@ export class VirtualTime {
       });
     }
     this.#runs += 1;
+    // Output of the user's check may have left a tick for Node's streams.
+    this.#clock.runMicrotasks();
     this.#clock.reset();
     this.#alarm = undefined;
 
@@ -73,6 +75,7 @@ export class VirtualTime {
     this.#runs = 0;
     Math.random = this.#realRandom;
     this.#clock.uninstall();
+    for (const { func, args = [] } of this.#clock.jobs ?? []) this.#realNextTick(func, ...args);
   }
 
   /** Waits until every worker is blocked. Node runs a real tick only once all promises have settled. */

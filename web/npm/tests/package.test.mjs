@@ -50,7 +50,7 @@ for (const [number, example] of examples.entries()) {
 }
 
 test("the examples that import it pass `tsc --strict`", () => {
-  const files = examples.filter((it) => it.startsWith("import ") && !it.includes("everyPause")).map((example, number) => {
+  const files = examples.filter((it) => it.startsWith("import ")).map((example, number) => {
     writeFileSync(join(place, `readme-${number}.mts`), example);
     return `readme-${number}.mts`;
   });

@@ -105,6 +105,22 @@ test("a rival that polls for a row or spins for a lock makes no endless runs", a
   );
 });
 
+test("the user's check sees what a worker does by itself after a check of the lock", async () => {
+  let senders;
+  const failure = await failureOf({
+    workers: ["A", "B"],
+    beforeRun: () => {
+      senders = [];
+    },
+    async run({ locks }) {
+      const lease = await locks.acquire({ lock: "mail" });
+      if (lease.granted && (await locks.check(lease)).holds) senders.push(lease.token);
+    },
+    check: () => assert.deepEqual(senders, senders.toSorted()),
+  });
+  assert.match(failure.message, /^One pause: A, for \d+s, right after its check has succeeded \(.*pauses.test.mjs:/m);
+});
+
 test("a row holds a copy, and a long value gets a short label", async () => {
   const order = (state) => ({ state, items: ["kettle", "teapot"] });
   const failure = await failureOf({
