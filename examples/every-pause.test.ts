@@ -63,7 +63,4 @@ const noVisitIsLost = (raisesFirst: boolean) =>
 test("a late write can land between the next holder's read and its write", () =>
   assert.rejects(noVisitIsLost(false), /this write is lost/));
 
-test("a raise before the read stops that", async (context) => {
-  const { message } = await noVisitIsLost(true);
-  context.diagnostic(message);
-});
+test("a raise before the read stops that", () => noVisitIsLost(true));

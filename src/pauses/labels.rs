@@ -1,12 +1,17 @@
 //! Spells the user's names and values so that a timeline can hold them, and a picture can show them.
 
-use crate::{printable::visible, timeline::spell_name};
+use crate::{
+    printable::visible,
+    timeline::{is_newline, spell_name},
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A longer name is cut, and numbered if that makes it equal to another.
 const NAME_CHARS_MAX: usize = 48;
-/// A longer value or key gets a short label, because a part of it could be taken for another value.
-const VALUE_CHARS_MAX: usize = 14;
+/// A longer value or key gets a short label. Cutting it could make it look like another.
+const VALUE_CHARS_MAX: usize = 18;
+/// A longer title is cut.
+const TITLE_CHARS_MAX: usize = 120;
 /// How much of such a value the legend shows.
 const LEGEND_CHARS_MAX: usize = 200;
 
@@ -40,25 +45,53 @@ impl<Id: Ord> Labels<Id> {
         self.known.entry(id).or_insert_with(new_label).clone()
     }
 
-    /// A value or a key in quotes: its own text if that's short, or else `prefix` and a number.
-    pub(super) fn value(&mut self, id: Id, prefix: char, text: impl FnOnce() -> String) -> String {
-        let new_label = || {
-            let text = on_one_line(&text());
-            if text.chars().count() <= VALUE_CHARS_MAX && self.taken.insert(text.clone()) {
-                return format!("\"{text}\"");
-            }
-            let mut labels = (self.legend.len() + 1..).map(|number| format!("{prefix}{number}"));
-            let label = labels.find(|label| self.taken.insert(label.clone())).unwrap_or_default();
-            self.legend.push(format!("# {label} = {}", shortened(&text, LEGEND_CHARS_MAX)));
-            format!("\"{label}\"")
+    /// A value or a key in quotes. `all` has the texts of all of the run's, by their ids.
+    ///
+    /// A long text is replaced by a field that none of the others has, or else by `prefix` and a number.
+    pub(super) fn value(&mut self, id: Id, prefix: char, all: &BTreeMap<Id, String>) -> String {
+        if let Some(label) = self.known.get(&id) {
+            return label.clone();
+        }
+        let text = on_one_line(&all[&id]);
+        let is_unique = |field: &&str| {
+            let mut others = all.iter().filter(|(other, _)| **other != id);
+            others.all(|(_, other)| fields(&on_one_line(other)).all(|known| known != *field))
         };
-        self.known.entry(id).or_insert_with(new_label).clone()
+        let own_fields = fields(&text).filter(is_unique).map(str::to_owned);
+        let numbered = (self.legend.len() + 1..).map(|number| format!("{prefix}{number}"));
+
+        let mut labels = [text.clone()].into_iter().chain(own_fields).chain(numbered);
+        let is_free = |label: &String| {
+            label.chars().count() <= VALUE_CHARS_MAX && !self.taken.contains(label)
+        };
+        let label = labels.find(is_free).expect("there's always another number");
+        if label != text {
+            self.legend.push(format!("# \"{label}\" = {}", shortened(&text, LEGEND_CHARS_MAX)));
+        }
+        let quoted = format!("\"{label}\"");
+        self.taken.insert(label);
+        self.known.insert(id, quoted.clone());
+        quoted
     }
+}
+
+/// The parts such as `balance: 70` of an object, as JavaScript and Rust print it.
+fn fields(text: &str) -> impl Iterator<Item = &str> {
+    let parts = text.split([',', '{', '}', '[', ']', '(', ')']).map(str::trim);
+    parts.filter(|part| {
+        part.split_once(": ").is_some_and(|(_, value)| value.matches('\'').count() % 2 == 0)
+    })
+}
+
+/// The line that gives a picture this headline's first line as its title.
+pub(super) fn title(headline: &str) -> String {
+    let first_line = on_one_line(headline.lines().next().unwrap_or_default());
+    format!("title \"{}\"", shortened(&first_line, TITLE_CHARS_MAX))
 }
 
 /// A timeline has no way to escape a quote or a line end.
 fn on_one_line(text: &str) -> String {
-    visible(&text.replace(crate::timeline::is_newline, " ").replace('"', "'"))
+    visible(&text.replace(is_newline, " ").replace('"', "'"))
 }
 
 fn shortened(text: &str, chars_max: usize) -> String {

@@ -9,14 +9,17 @@
 //! | `plan` | a test's settings and limits |
 //! | `request` | what a worker can ask, and the replies |
 //! | `services` | answers a request, with a `LockService` and a `Store` |
-//! | `schedule` | names one run: who starts, and where the pause and the fault are |
+//! | `schedule`, `decisions` | name one run by who starts and where its trouble is, and list the runs that branch off |
 //! | `repeats` | notices a worker that polls, so that it doesn't make endless runs |
-//! | `trial`, `step` | one run: who goes on next, what has happened, and which other runs branch off |
+//! | `trial`, `step` | one run: who goes on next, and what has happened |
 //! | `labels`, `script` | write a run as a timeline |
 //! | `story` | lets the simulator run and judge that timeline |
 //! | `report` | words a pass or a failure |
-//! | `search` | lists the runs, and decides |
+//! | `judgement` | decides whether one run fails |
+//! | `search` | keeps the runs that are still to try, and decides whether the test passes |
 
+mod decisions;
+mod judgement;
 mod labels;
 mod plan;
 mod repeats;
@@ -30,8 +33,9 @@ mod step;
 mod story;
 mod trial;
 
+pub use judgement::Driver;
 pub use plan::{Fault, Plan};
 pub use report::{Failure, FailureKind, Pass};
 pub use request::{Call, Reply, Request, RequestId, WriteCall};
-pub use search::{Driver, Search};
-pub use trial::{Next, Ticket, Trial};
+pub use search::Search;
+pub use trial::{Next, Thrown, Ticket, Trial};

@@ -17,8 +17,7 @@ pub(super) struct Repeats {
 }
 
 struct Seen {
-    call: &'static str,
-    target: String,
+    request: Request,
     answer: Answer,
     times: u32,
     answered_at: Ms,
@@ -57,8 +56,7 @@ impl Answer {
 
 impl Repeats {
     fn find(&mut self, request: &Request) -> Option<&mut Seen> {
-        let call = request.call.name();
-        self.seen.iter_mut().find(|seen| seen.call == call && seen.target == request.target)
+        self.seen.iter_mut().find(|seen| seen.request.is_like(request))
     }
 
     /// Whether this request is a repeat unless its answer is new.
@@ -100,8 +98,7 @@ impl Repeats {
             None => {}
         }
         self.seen.push(Seen {
-            call: request.call.name(),
-            target: request.target.clone(),
+            request: request.clone(),
             answer,
             times: 1,
             answered_at: now,

@@ -2,8 +2,7 @@
 
 use super::{
     plan::{Fault, LEASE_MAX, Plan, REQUESTS_MAX, STEPS_MAX, TURNS_MAX},
-    schedule::Hold,
-    step::{Trouble, TroubleKind},
+    step::Trouble,
 };
 use crate::{
     lang::{Lang, pick, say},
@@ -102,11 +101,14 @@ pub(super) enum Complaint<'c> {
     InvalidLease(&'c str),
     Check(&'c str),
     Threw { worker: &'c str, error: &'c str },
+    Slip { worker: &'c str, error: &'c str },
     KeepsSending(&'c str),
     Stuck(&'c str),
+    Blocked,
     Unrepeatable { worker: &'c str, call: &'c str, target: &'c str },
     NeverMet,
     MetOnlyOnLock,
+    NothingWritten,
     TooManyRequests { runs: u32 },
     TooLarge(&'c str),
     Disagreement,
@@ -122,10 +124,12 @@ impl Complaint<'_> {
             | Self::UnreachedReplay
             | Self::InvalidLease(_) => FailureKind::BadSetup,
             Self::Check(_) => FailureKind::Check,
-            Self::Threw { .. } => FailureKind::Threw,
-            Self::KeepsSending(_) | Self::Stuck(_) => FailureKind::NeverEnds,
+            Self::Threw { .. } | Self::Slip { .. } => FailureKind::Threw,
+            Self::KeepsSending(_) | Self::Stuck(_) | Self::Blocked => FailureKind::NeverEnds,
             Self::Unrepeatable { .. } => FailureKind::Unrepeatable,
-            Self::NeverMet | Self::MetOnlyOnLock => FailureKind::NothingAtRisk,
+            Self::NeverMet | Self::MetOnlyOnLock | Self::NothingWritten => {
+                FailureKind::NothingAtRisk
+            }
             Self::TooManyRequests { .. } | Self::TooLarge(_) | Self::Disagreement => {
                 FailureKind::Stopped
             }
@@ -161,15 +165,24 @@ impl Complaint<'_> {
             Self::Threw { worker, error } => say!(lang,
                 zh: "{worker}没有被暂停，也没有被拒绝，却出错了：{error}\n如果这是正常结果，请在测试里捕获，再作为返回值。",
                 en: "{worker} threw, although it wasn't paused or refused anything: {error}\nIf that's an ordinary result, catch it in the test, and return it."),
+            Self::Slip { worker, error } => {
+                say!(lang, zh: "{worker}的代码有错：{error}", en: "{worker}'s code has a mistake: {error}")
+            }
             Self::KeepsSending(worker) => {
                 let (steps, requests) = (grouped(STEPS_MAX as u64), grouped(TURNS_MAX.into()));
                 say!(lang,
-                    zh: "{worker}一直在发请求，没有结束。它可能在等一把没人释放的锁，在死循环，或者一边续期一边等真实的I/O。一次运行最多24小时虚拟时间、{steps}步、{requests}个请求。",
-                    en: "{worker} keeps sending requests, and never ends. It may wait for a lock that nobody releases, loop for ever, or wait for real I/O while its heartbeat goes on. A run has at most 24 hours of virtual time, {steps} steps and {requests} requests.")
+                    zh: "{worker}一直在发请求，没有结束。它可能在等一把不会释放的锁（比如死锁），在死循环，或者一边续期一边等真实的I/O。一次运行最多24小时虚拟时间、{steps}步、{requests}个请求。",
+                    en: "{worker} keeps sending requests, and never ends. It may wait for a lock that is never released, as in a deadlock. Or it may loop for ever, or wait for real I/O while its heartbeat goes on. A run has at most 24 hours of virtual time, {steps} steps and {requests} requests.")
             }
             Self::Stuck(worker) => say!(lang,
                 zh: "{worker}一直没有结束，也不再发请求。它可能在死循环，在等真实的I/O，或者在用不受测试控制的定时器。真实的I/O请换成假的实现。",
                 en: "{worker} never ends, and sends no more requests. It may loop for ever, or wait for real I/O or a timer that the test doesn't control. Give it a fake in place of real I/O."),
+            Self::Blocked => say!(lang,
+                zh: "有个worker连续2秒真实时间没有让出线程：它可能在死循环，或者用了thread::sleep这类阻塞调用。真实的I/O请换成假的实现。",
+                en: "A worker has kept its thread for 2 seconds of real time. It may loop for ever, or block, as thread::sleep does. Give it a fake in place of real I/O."),
+            Self::NothingWritten => say!(lang,
+                zh: "什么也没测到：测试用到了存储，却没有哪次运行写入成功。请检查行名，以及worker为什么提前返回。比如等真实的I/O时，虚拟时间会让超时立刻触发。",
+                en: "Nothing was at risk: the test uses the store, but no write was accepted in any run. Check the rows' names, and why the workers return early. For example, a timeout on real I/O fires at once in virtual time."),
             Self::Unrepeatable { worker, call, target } => {
                 let target = Printable(target);
                 say!(lang,
@@ -211,24 +224,27 @@ impl Complaint<'_> {
 
 /// What it takes for a run to fail. `places` are where the user's code sent the request that is hit.
 pub(super) fn trouble(trouble: &Trouble, plan: &Plan, pause: Ms, places: &[String]) -> String {
-    let (worker, call) = (Printable(&plan.workers[trouble.worker]), trouble.call);
+    let (worker, call) = (Printable(&plan.workers[trouble.point.worker]), trouble.call);
     let lang = plan.lang;
     let length = if pause == Ms::ZERO {
         say!(lang, zh: "一瞬间", en: "a moment")
     } else {
         pause.to_string()
     };
-    let what = match trouble.kind {
-        TroubleKind::Pause(Hold::Request) => say!(lang,
+    let what = match (trouble.fault, trouble.point.is_after) {
+        (None, false) => say!(lang,
             zh: "暂停一次：{worker}的{call}到达之前，停了{length}",
             en: "One pause: {worker}, for {length}, before its {call} arrives"),
-        TroubleKind::Pause(Hold::Reply) => say!(lang,
+        (None, true) => say!(lang,
             zh: "暂停一次：{worker}的{call}成功之后，停了{length}",
             en: "One pause: {worker}, for {length}, right after its {call} has succeeded"),
-        TroubleKind::Fault(Fault::Crash) => say!(lang,
+        (Some(Fault::Crash), true) => say!(lang,
+            zh: "崩溃一次：{worker}，就在它的{call}成功之后",
+            en: "One crash: {worker}, right after its {call} has succeeded"),
+        (Some(Fault::Crash), false) => say!(lang,
             zh: "崩溃一次：{worker}，在它的{call}之前",
             en: "One crash: {worker}, before its {call}"),
-        TroubleKind::Fault(Fault::LostReply) => say!(lang,
+        (Some(Fault::LostReply), _) => say!(lang,
             zh: "丢一次应答：{worker}的{call}已经生效",
             en: "One lost reply: to {worker}'s {call}, which was applied"),
     };
@@ -276,8 +292,15 @@ pub(super) fn shown_steps(timeline: &str, lang: Lang) -> String {
     [&lines[..half], &[gap.as_str()], &lines[lines.len() - half..]].concat().join("\n")
 }
 
+/// The runs in which a worker threw after trouble or a refusal.
+#[derive(Default)]
+pub(super) struct Excused {
+    pub(super) runs: u32,
+    pub(super) first_error: Option<String>,
+}
+
 /// What a test that has passed has tried, and what it hasn't.
-pub(super) fn passed(plan: &Plan, runs: u32) -> String {
+pub(super) fn passed(plan: &Plan, runs: u32, excused: &Excused) -> String {
     let lang = plan.lang;
     if let Some(replay) = &plan.replay {
         return say!(lang,
@@ -310,10 +333,17 @@ pub(super) fn passed(plan: &Plan, runs: u32) -> String {
             zh: "没有试：两次暂停、{untried}、在第三遍及以后的轮询或续期处暂停、锁服务或存储的故障，以及你真正的数据库。",
             en: "Not tried: two pauses, {untried}, a pause at a third or later poll or heartbeat, faults of the lock service or the store, and your real database."),
     ];
+    if let Some(error) = &excused.first_error {
+        let runs = grouped(excused.runs.into());
+        let error = error.lines().next().unwrap_or_default();
+        lines.push(say!(lang,
+            zh: "有{runs}次运行里，worker在暂停、故障或被拒绝之后抛出了错误，比如：{error}",
+            en: "In {runs} of them, a worker threw after a pause, a fault or a refusal, such as: {error}"));
+    }
     if !plan.has_check {
         lines.push(say!(lang,
-            zh: "只判定了写入丢失、写入重复和持有者被拒绝。worker的返回值和行里的值，要靠你自己的检查。",
-            en: "Only lost writes, doubled writes and rejected lock holders were judged. Results and values need a check of your own."));
+            zh: "只判定了写入丢失、同一个幂等键生效两次，以及持有者被拒绝。重试多扣一次、返回值不对这类问题，要靠你自己的检查。",
+            en: "Only lost writes, keys that were applied twice and rejected lock holders were judged. A wrong total or a wrong result takes a check of your own."));
     }
     if !plan.allowed.is_empty() {
         let allowed =

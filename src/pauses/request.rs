@@ -93,6 +93,13 @@ pub enum Reply {
     Lost,
 }
 
+impl Request {
+    /// Whether both ask the same of the same lock or row, whatever their values and tokens.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        self.call.name() == other.call.name() && self.target == other.target
+    }
+}
+
 impl Call {
     /// Its keyword in a timeline, or else its method's name.
     pub(super) fn name(&self) -> &'static str {

@@ -1,7 +1,10 @@
 //! Names one run: how the workers start, and where the pause and the fault are. Its text is a failure's `replay`.
 
 use super::plan::Fault;
-use std::{cmp::Reverse, fmt};
+use std::{
+    cmp::{Ordering, Reverse},
+    fmt,
+};
 
 /// How the workers start. The others follow `first` in the order of their list.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -12,29 +15,30 @@ pub(super) struct Start {
     pub(super) first: usize,
 }
 
-/// What a pause holds first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Hold {
-    /// The request, before it arrives.
-    Request,
-    /// The lock service's yes.
-    Reply,
-}
-
-/// One request of one worker.
+/// A moment in one worker's code.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Point {
     pub(super) worker: usize,
     /// Counts the worker's requests from 1, without repeats.
     pub(super) request: u32,
+    /// The request has arrived, and its worker hasn't heard the reply. Otherwise, the request hasn't arrived.
+    pub(super) is_after: bool,
+}
+
+/// When a pause ends, if not as soon as the other workers have nothing left to do.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Wake {
+    /// At this chance, counted from 1.
+    At(u32),
+    /// Only when the paused worker's own timeouts have had their time.
+    Late,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Schedule {
     pub(super) start: Start,
-    pub(super) pause: Option<(Hold, Point)>,
-    /// The pause ends after this many other requests and expiries. Without it, the pause ends when nothing else can happen.
-    pub(super) wake: Option<u32>,
+    pub(super) pause: Option<Point>,
+    pub(super) wake: Option<Wake>,
     pub(super) fault: Option<(Fault, Point)>,
 }
 
@@ -43,20 +47,18 @@ impl Schedule {
         Self { start, pause: None, wake: None, fault: None }
     }
 
-    /// How many of the pause, the waking and the fault it places.
-    pub(super) fn decisions(&self) -> usize {
-        usize::from(self.pause.is_some())
-            + usize::from(self.wake.is_some())
-            + usize::from(self.fault.is_some())
+    /// Where its pause and its fault are.
+    pub(super) fn points(&self) -> impl Iterator<Item = Point> + use<> {
+        self.pause.into_iter().chain(self.fault.map(|(_, point)| point))
     }
 
     /// Runs with less trouble come first, so that a failure needs all of its trouble. Late pauses come before early
     /// ones, because a worker writes last.
     fn rank(&self) -> impl Ord {
-        let troubles = usize::from(self.pause.is_some()) + usize::from(self.fault.is_some());
-        let hold = self.pause.map(|(hold, _)| hold);
-        let place = self.pause.map(|(_, point)| (point.worker, Reverse(point.request)));
-        (troubles, hold, self.start, place, self.wake, self.fault)
+        let is_after = self.points().any(|point| point.is_after);
+        let pause = self.pause.map(|point| (point.worker, Reverse(point.request), point.is_after));
+        let troubles = (self.points().count(), is_after, self.pause.is_some());
+        (troubles, self.start, pause, self.wake, self.fault)
     }
 
     /// Reads what `Display` has written for a test with this many workers.
@@ -65,8 +67,13 @@ impl Schedule {
             number.parse::<usize>().ok()?.checked_sub(1).filter(|index| *index < workers)
         };
         let point = |text: &str| {
-            let (number, request) = text.split_once('.')?;
-            Some(Point { worker: worker(number)?, request: request.parse().ok()? })
+            let after = text.strip_prefix("after ");
+            let (number, request) = after.unwrap_or(text).split_once('.')?;
+            Some(Point {
+                worker: worker(number)?,
+                request: request.parse().ok()?,
+                is_after: after.is_some(),
+            })
         };
 
         let mut parts = text.split(',').map(|part| part.trim().split_once(' '));
@@ -79,9 +86,9 @@ impl Schedule {
         let mut schedule = Self::plain(Start { together, first: worker(first)? });
         for part in parts {
             match part? {
-                ("pause", place) => schedule.pause = Some((Hold::Request, point(place)?)),
-                ("pause-after", place) => schedule.pause = Some((Hold::Reply, point(place)?)),
-                ("wake", count) => schedule.wake = Some(count.parse().ok()?),
+                ("pause", place) => schedule.pause = Some(point(place)?),
+                ("wake", "late") => schedule.wake = Some(Wake::Late),
+                ("wake", chance) => schedule.wake = Some(Wake::At(chance.parse().ok()?)),
                 (fault, place) => schedule.fault = Some((fault.parse().ok()?, point(place)?)),
             }
         }
@@ -90,20 +97,21 @@ impl Schedule {
 }
 
 impl Ord for Schedule {
-    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+    fn cmp(&self, other: &Self) -> Ordering {
         self.rank().cmp(&other.rank())
     }
 }
 
 impl PartialOrd for Schedule {
-    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
 impl fmt::Display for Point {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}", self.worker + 1, self.request)
+        let after = if self.is_after { "after " } else { "" };
+        write!(f, "{after}{}.{}", self.worker + 1, self.request)
     }
 }
 
@@ -112,13 +120,13 @@ impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let how = if self.start.together { "together" } else { "turns" };
         write!(f, "{how} {}", self.start.first + 1)?;
-        match self.pause {
-            Some((Hold::Request, point)) => write!(f, ", pause {point}")?,
-            Some((Hold::Reply, point)) => write!(f, ", pause-after {point}")?,
-            None => {}
+        if let Some(point) = self.pause {
+            write!(f, ", pause {point}")?;
         }
-        if let Some(count) = self.wake {
-            write!(f, ", wake {count}")?;
+        match self.wake {
+            Some(Wake::At(chance)) => write!(f, ", wake {chance}")?,
+            Some(Wake::Late) => f.write_str(", wake late")?,
+            None => {}
         }
         if let Some((fault, point)) = self.fault {
             write!(f, ", {fault} {point}")?;

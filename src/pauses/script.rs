@@ -90,23 +90,43 @@ struct Writer<'s> {
     clients: Vec<Client<'s>>,
     subjects: Labels<Subject<'s>>,
     row_names: Labels<&'s str>,
+    value_texts: BTreeMap<ValueId, String>,
     values: Labels<ValueId>,
+    key_texts: BTreeMap<&'s str, String>,
     keys: Labels<&'s str>,
 }
 
 impl Script {
     pub(super) fn new(plan: &Plan, steps: &[Step], style: Style<'_>) -> Self {
         let about_rows = answers(steps).filter(|(_, request, _)| request.call.is_about_row());
+        let rows: BTreeSet<&str> =
+            about_rows.map(|(_, request, _)| request.target.as_str()).collect();
+        let mut values: BTreeSet<ValueId> =
+            rows.iter().filter_map(|row| plan.store.get(row).copied()).collect();
+        let mut keys = BTreeSet::new();
+        for (_, request, _) in answers(steps) {
+            match &request.call {
+                Call::Write(write) => {
+                    values.insert(write.value);
+                    keys.extend(write.key.as_deref());
+                }
+                Call::Recorded => keys.extend([request.target.as_str()]),
+                _ => {}
+            }
+        }
+
         let mut writer = Writer {
             plan,
             style,
             leases: declared_leases(steps),
-            rows: about_rows.map(|(_, request, _)| request.target.as_str()).collect(),
+            rows,
             tasks: tasks(steps),
             clients: plan.workers.iter().map(|_| Client::default()).collect(),
             subjects: Labels::new(),
             row_names: Labels::new(),
+            value_texts: values.into_iter().map(|value| (value, (style.describe)(value))).collect(),
             values: Labels::new(),
+            key_texts: keys.into_iter().map(|key| (key, key.to_owned())).collect(),
             keys: Labels::new(),
         };
 
@@ -198,11 +218,11 @@ impl<'s> Writer<'s> {
     }
 
     fn value(&mut self, value: ValueId) -> String {
-        self.values.value(value, 'v', || (self.style.describe)(value))
+        self.values.value(value, 'v', &self.value_texts)
     }
 
     fn key(&mut self, key: &'s str) -> String {
-        self.keys.value(key, 'k', || key.to_owned())
+        self.keys.value(key, 'k', &self.key_texts)
     }
 
     fn declarations(&mut self) -> Vec<String> {

@@ -1,34 +1,19 @@
 //! Lists the runs of a test, judges each, and decides whether the test has passed.
 
 use super::{
+    judgement::{Driver, Judgement},
     plan::{Plan, REQUESTS_MAX},
-    report::{self, Complaint, Failure, FailureKind, Pass},
-    request::{Call, Reply, RequestId},
+    report::{self, Complaint, Excused, Failure, Pass},
+    request::{Call, Reply},
     schedule::{Schedule, Start},
     step::{Step, StepEvent},
-    story::Story,
-    trial::{Stop, Trial},
+    trial::Trial,
 };
-use crate::{ids::ValueId, timeline::limits::WORKERS_MAX};
+use crate::timeline::limits::WORKERS_MAX;
 use std::{collections::BTreeSet, sync::Arc};
-
-/// How many steps a failure shows of a run that never ends.
-const ENDLESS_STEPS_SHOWN: usize = 30;
 
 /// The start of the first run. Its workers take turns, so even timers that nobody can seed leave its requests the same.
 const FIRST_START: Start = Start { together: false, first: 0 };
-
-/// What a failure's message needs from the user's language.
-pub trait Driver {
-    /// A value, as a reader should see it.
-    fn describe(&self, value: ValueId) -> String;
-    /// The lines of the user's code that sent a request that was [hit](super::Ticket::is_hit), innermost first.
-    fn places(&self, request: RequestId) -> Vec<String>;
-    /// The option that replays this run, as code.
-    fn replay_option(&self, replay: &str) -> String;
-    /// The option of a write that depends on no read, as code.
-    fn blind_write_option(&self) -> &'static str;
-}
 
 /// Which worker has sent which kind of request to which lock or row.
 type Requests = BTreeSet<(usize, &'static str, String)>;
@@ -41,6 +26,9 @@ pub struct Search {
     first_requests: Option<Requests>,
     has_met_on_row: bool,
     has_met_on_lock: bool,
+    uses_store: bool,
+    has_written: bool,
+    excused: Excused,
     runs: u32,
     requests: u32,
 }
@@ -53,12 +41,16 @@ impl Search {
     pub fn new(plan: Plan) -> Result<Self, Failure> {
         let waiting =
             first_schedules(&plan).map_err(|complaint| complaint.failure(0, plan.lang))?;
+        let uses_store = plan.store.rows().next().is_some();
         Ok(Self {
             plan: Arc::new(plan),
             waiting,
             first_requests: None,
             has_met_on_row: false,
             has_met_on_lock: false,
+            uses_store,
+            has_written: false,
+            excused: Excused::default(),
             runs: 0,
             requests: 0,
         })
@@ -85,24 +77,28 @@ impl Search {
     ) -> Result<(), Failure> {
         self.runs += 1;
         self.requests += trial.requests;
-        let judgement = Judgement { plan: &self.plan, trial, driver, runs: self.runs };
-        judgement.has_ended()?;
-        if let Some(first) = &self.first_requests {
-            judgement.repeats(first)?;
-        }
-        judgement.has_held(check_error)?;
+        let is_repeated = self.first_requests.is_some()
+            && trial.decisions.schedule == Schedule::plain(FIRST_START);
+        let judgement = Judgement { plan: &self.plan, trial, driver, runs: self.runs, is_repeated };
+        judgement.require_end()?;
+        self.require_same_requests(trial)?;
+        judgement.require_no_failure(check_error)?;
         self.note_meetings(&trial.steps);
+        if let Some(error) = &trial.excused {
+            self.excused.runs += 1;
+            self.excused.first_error.get_or_insert_with(|| error.clone());
+        }
 
         if self.plan.replay.is_some() {
             let unreached = || Complaint::UnreachedReplay.failure(self.runs, self.plan.lang);
-            return if trial.decisions_left == 0 { Ok(()) } else { Err(unreached()) };
+            return if trial.decisions.left == 0 { Ok(()) } else { Err(unreached()) };
         }
         if self.first_requests.is_none() {
             // The first run is made twice, to notice state that one run leaves for the next.
             self.first_requests = Some(requests_before_trouble(&trial.steps));
-            self.waiting.insert(trial.schedule);
+            self.waiting.insert(trial.decisions.schedule);
         }
-        self.waiting.extend(&trial.branches);
+        self.waiting.extend(&trial.decisions.branches);
         Ok(())
     }
 
@@ -115,11 +111,13 @@ impl Search {
         let is_at_risk = self.has_met_on_row || (self.has_met_on_lock && plan.has_check);
         let complaint = if !self.waiting.is_empty() {
             Complaint::TooManyRequests { runs: *runs }
+        } else if self.uses_store && !self.has_written {
+            Complaint::NothingWritten
         } else if is_at_risk {
             return Ok(Pass {
                 runs: *runs,
                 requests: *requests,
-                message: report::passed(plan, *runs),
+                message: report::passed(plan, *runs, &self.excused),
             });
         } else if self.has_met_on_lock {
             Complaint::MetOnlyOnLock
@@ -127,6 +125,23 @@ impl Search {
             Complaint::NeverMet
         };
         Err(complaint.failure(*runs, plan.lang))
+    }
+
+    /// A run that starts like the first has to send the same requests, until it has trouble.
+    fn require_same_requests(&self, trial: &Trial) -> Result<(), Failure> {
+        let starts_like_first = trial.decisions.schedule.start == FIRST_START;
+        let Some(first) = self.first_requests.as_ref().filter(|_| starts_like_first) else {
+            return Ok(());
+        };
+
+        let requests = requests_before_trouble(&trial.steps);
+        let missing = first.difference(&requests).filter(|_| trial.troubles.is_empty());
+        let Some((worker, call, target)) = requests.difference(first).chain(missing).next() else {
+            return Ok(());
+        };
+        let complaint =
+            Complaint::Unrepeatable { worker: &self.plan.workers[*worker], call, target };
+        Err(complaint.failure(self.runs, self.plan.lang))
     }
 
     fn note_meetings(&mut self, steps: &[Step]) {
@@ -152,6 +167,8 @@ impl Search {
         let is_shared = |used: &BTreeSet<(&str, usize)>, target: &str| {
             used.iter().filter(|(other, _)| *other == target).count() > 1
         };
+        self.uses_store |= !rows.is_empty();
+        self.has_written |= !written.is_empty();
         self.has_met_on_row = written.iter().any(|row| is_shared(&rows, row));
         self.has_met_on_lock |= locks.iter().any(|(lock, _)| is_shared(&locks, lock));
     }
@@ -195,121 +212,4 @@ fn requests_before_trouble(steps: &[Step]) -> Requests {
         }
     }
     requests
-}
-
-/// Judges one run.
-struct Judgement<'j> {
-    plan: &'j Plan,
-    trial: &'j Trial,
-    driver: &'j dyn Driver,
-    /// How many runs were tried, with this one.
-    runs: u32,
-}
-
-impl Judgement<'_> {
-    fn has_ended(&self) -> Result<(), Failure> {
-        let complaint = match (self.trial.stop, self.trial.unfinished()) {
-            (None, _) => return Ok(()),
-            (Some(Stop::InvalidLease { worker }), _) => {
-                let complaint = Complaint::InvalidLease(&self.plan.workers[worker]);
-                return Err(complaint.failure(self.runs, self.plan.lang));
-            }
-            (Some(Stop::Endless), (worker, true)) => {
-                Complaint::KeepsSending(&self.plan.workers[worker])
-            }
-            (Some(Stop::Endless), (worker, false)) => Complaint::Stuck(&self.plan.workers[worker]),
-        };
-
-        let steps = &self.trial.steps;
-        let last_trouble =
-            steps.iter().rposition(|step| !matches!(step.event, StepEvent::Answered(..)));
-        let shown = steps.len().min(last_trouble.unwrap_or(0) + ENDLESS_STEPS_SHOWN);
-        Err(self.complain(&complaint, self.story(&steps[..shown], true)))
-    }
-
-    /// A run that starts like the first has to send the same requests, until it has trouble.
-    fn repeats(&self, first: &Requests) -> Result<(), Failure> {
-        if self.trial.schedule.start != FIRST_START {
-            return Ok(());
-        }
-        let requests = requests_before_trouble(&self.trial.steps);
-        let missing = first.difference(&requests).filter(|_| self.trial.troubles.is_empty());
-        let Some((worker, call, target)) = requests.difference(first).chain(missing).next() else {
-            return Ok(());
-        };
-        let complaint =
-            Complaint::Unrepeatable { worker: &self.plan.workers[*worker], call, target };
-        Err(complaint.failure(self.runs, self.plan.lang))
-    }
-
-    fn has_held(&self, check_error: Option<&str>) -> Result<(), Failure> {
-        let lang = self.plan.lang;
-        let story = self.story(&self.trial.steps, true);
-        if let Some(error) = story.error(lang) {
-            return Err(self.complain(&Complaint::TooLarge(&error), story));
-        }
-        if !story.has_same_answers() {
-            return Err(self.complain(&Complaint::Disagreement, story));
-        }
-
-        let thrown = self.trial.thrown.as_ref();
-        let thrown = thrown
-            .map(|(worker, error)| Complaint::Threw { worker: &self.plan.workers[*worker], error });
-        let complaint = thrown.or(check_error.map(Complaint::Check));
-        let Some(harm) = story.harm() else {
-            return complaint.map_or(Ok(()), |complaint| Err(self.complain(&complaint, story)));
-        };
-
-        let story = story.spread_out();
-        let mut remarks = Vec::from_iter(complaint.map(|complaint| complaint.sentence(lang)));
-        if self.story(&self.trial.steps, false).harm().is_none() {
-            remarks.push(report::rests_on_read(self.driver.blind_write_option(), lang));
-        }
-        Err(self.failure(FailureKind::Harm, story.headline(harm, lang), &story, remarks))
-    }
-
-    fn story(&self, steps: &[Step], infers_reads: bool) -> Story {
-        Story::new(self.plan, steps, infers_reads, &|value| self.driver.describe(value))
-    }
-
-    fn complain(&self, complaint: &Complaint<'_>, story: Story) -> Failure {
-        let headline = complaint.sentence(self.plan.lang);
-        self.failure(complaint.kind(), headline, &story.spread_out(), Vec::new())
-    }
-
-    fn failure(
-        &self,
-        kind: FailureKind,
-        headline: String,
-        story: &Story,
-        remarks: Vec<String>,
-    ) -> Failure {
-        let Self { plan, trial, driver, runs } = *self;
-        let lang = plan.lang;
-        let timeline = story.to_text(lang);
-        let replay = trial.schedule.to_string();
-
-        let mut lines = vec![headline];
-        for trouble in &trial.troubles {
-            lines.push(report::trouble(trouble, plan, story.pause(), &driver.places(trouble.id)));
-        }
-        if trial.troubles.is_empty() {
-            lines.push(report::no_trouble(lang));
-        }
-        if runs > 1 && trial.schedule == Schedule::plain(FIRST_START) {
-            lines.push(report::passed_at_first(lang));
-        }
-        if !trial.steps.is_empty() {
-            lines.push(format!("\n{}\n", report::shown_steps(&timeline, lang)));
-        }
-        lines.extend(remarks);
-        lines.push(report::how_to_replay(&driver.replay_option(&replay), lang));
-        Failure {
-            kind,
-            message: lines.join("\n"),
-            timeline: Some(timeline),
-            replay: Some(replay),
-            runs,
-        }
-    }
 }

@@ -3,7 +3,7 @@
 use super::{
     plan::Fault,
     request::{Reply, Request, RequestId},
-    schedule::Hold,
+    schedule::Point,
 };
 use crate::time::Ms;
 
@@ -23,14 +23,9 @@ pub(super) enum StepEvent {
 
 /// The pause or the fault of a run, and the request that it has hit.
 pub(super) struct Trouble {
-    pub(super) kind: TroubleKind,
-    pub(super) worker: usize,
+    /// `None` for the pause.
+    pub(super) fault: Option<Fault>,
+    pub(super) point: Point,
     pub(super) id: RequestId,
     pub(super) call: &'static str,
-}
-
-#[derive(Clone, Copy)]
-pub(super) enum TroubleKind {
-    Pause(Hold),
-    Fault(Fault),
 }

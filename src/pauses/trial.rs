@@ -1,16 +1,16 @@
-//! One run of the workers: takes their requests, says who goes on next, and lists the runs that branch off.
+//! One run of the workers: takes their requests, and says who goes on next.
 //!
 //! A request takes no time, and a worker keeps its turn until it waits. So only a pause lets another worker in between
-//! two requests. A schedule makes up to three decisions: the pause, the waking and the fault. After its last one, each
-//! chance for another decision is a branch. That way, each run is listed once.
+//! two requests.
 
 use super::{
+    decisions::Decisions,
     plan::{Fault, LEASE_MAX, Plan, STEPS_MAX, TURNS_MAX},
     repeats::Repeats,
     request::{Call, Reply, Request, RequestId},
-    schedule::{Hold, Point, Schedule},
+    schedule::{Point, Schedule, Wake},
     services::Services,
-    step::{Step, StepEvent, Trouble, TroubleKind},
+    step::{Step, StepEvent, Trouble},
 };
 use crate::{facade::Lease, ids::ValueId, time::Ms};
 use core::time::Duration;
@@ -18,10 +18,21 @@ use std::{collections::VecDeque, sync::Arc};
 
 /// A pause lasts at least this long before another worker starts in it, or before it ends by itself.
 const PAUSE_MIN: Ms = Ms(1_000);
+/// How much longer a pause can last once all is quiet, for the paused worker's own timeouts to fire.
+const OVERTIME: Limit = Limit { time: Ms(10 * 60 * 1_000), turns: 500 };
+/// How long a run goes on after its last worker has ended.
+const WIND_DOWN: Limit = Limit { time: Ms(60 * 1_000), turns: 50 };
 /// A worker that has repeated itself this often in a row is taken to wait for another worker.
 const POLLS_MAX: u32 = 1_000;
 /// After this long without a new answer, all workers are taken to wait.
 const SILENCE_MAX: Ms = Ms(4 * 60 * 60 * 1_000);
+
+/// A time, or a number of requests and timers, whichever comes first. The number keeps a quick heartbeat from taking long.
+#[derive(Clone, Copy)]
+struct Limit {
+    time: Ms,
+    turns: u32,
+}
 
 /// What a driver learns when it passes on a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,6 +41,15 @@ pub struct Ticket {
     pub id: RequestId,
     /// The run's pause or fault hits this request, so a failure will ask where in the user's code it was sent.
     pub is_hit: bool,
+}
+
+/// What a worker has thrown.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Thrown {
+    /// The error's message.
+    pub message: String,
+    /// The language itself has thrown it, as for a misspelt name. No rejection excuses that.
+    pub is_slip: bool,
 }
 
 /// What a driver does next.
@@ -50,6 +70,8 @@ pub enum Next {
 pub(super) enum Stop {
     /// The run has reached a limit on its time, its requests or its timers.
     Endless,
+    /// A worker hasn't let the driver's thread go.
+    Blocked,
     InvalidLease {
         worker: usize,
     },
@@ -91,6 +113,8 @@ struct Pause {
     chances: u32,
     /// When the next of the worker's leases expires.
     expiry: Option<Ms>,
+    /// Once all is quiet: when the pause ends at the latest.
+    overtime: Option<Limit>,
 }
 
 /// One run of the workers.
@@ -108,16 +132,17 @@ pub struct Trial {
     /// When a worker last started, woke or got a new answer.
     last_news: Ms,
     waits: u32,
-    pub(super) schedule: Schedule,
-    /// How many of the schedule's decisions are still to come.
-    pub(super) decisions_left: usize,
-    pub(super) branches: Vec<Schedule>,
+    /// Once every worker has ended: when the run does.
+    wind_down: Option<Limit>,
+    pub(super) decisions: Decisions,
     pub(super) requests: u32,
     pub(super) steps: Vec<Step>,
     pub(super) troubles: Vec<Trouble>,
     pub(super) stop: Option<Stop>,
     /// The first worker that threw without an excuse, and its error.
-    pub(super) thrown: Option<(usize, String)>,
+    pub(super) thrown: Option<(usize, Thrown)>,
+    /// An error that a worker had an excuse for.
+    pub(super) excused: Option<String>,
 }
 
 impl Trial {
@@ -133,14 +158,14 @@ impl Trial {
             has_woken: false,
             last_news: Ms::ZERO,
             waits: 0,
-            schedule,
-            decisions_left: schedule.decisions(),
-            branches: Vec::new(),
+            wind_down: None,
+            decisions: Decisions::new(schedule),
             requests: 0,
             steps: Vec::new(),
             troubles: Vec::new(),
             stop: None,
             thrown: None,
+            excused: None,
         }
     }
 
@@ -157,31 +182,38 @@ impl Trial {
             self.stop.get_or_insert(Stop::InvalidLease { worker });
         }
 
+        // A paused worker's heartbeats and retries pile up without any answer.
+        let is_piled_up =
+            sender.queue.iter().filter(|held| held.request.is_like(&request)).nth(1).is_some();
         let mut point = None;
-        if !sender.repeats.expects(&request) {
+        if !is_piled_up && !sender.repeats.expects(&request) {
             sender.counted += 1;
-            point = Some(Point { worker, request: sender.counted });
+            point = Some(Point { worker, request: sender.counted, is_after: false });
         }
+        let is_heartbeat = matches!(request.call, Call::Renew { .. });
         let arrives_at = self.now.plus(sender.repeats.latency(self.now, &request));
         sender.queue.push_back(Sent { id, request, point, arrives_at });
 
-        let hit = [
-            self.schedule.pause.map(|(_, point)| point),
-            self.schedule.fault.map(|(_, point)| point),
-        ];
-        Ticket { id, is_hit: point.is_some() && hit.contains(&point) }
+        // A paused worker sends something new when one of its timeouts has fired.
+        if self.is_paused(worker) && point.is_some() && !is_heartbeat {
+            self.offer_to_wake();
+        }
+        let mut hit = self.decisions.schedule.points();
+        Ticket { id, is_hit: hit.any(|hit| Some(Point { is_after: false, ..hit }) == point) }
     }
 
-    /// Records that a worker has returned, or has thrown this error. Returns false if it had crashed, because its
-    /// result doesn't count then.
-    pub fn end_worker(&mut self, worker: usize, error: Option<String>) -> bool {
+    /// Records that a worker has returned, or has thrown. Returns false if it had crashed, because its result doesn't
+    /// count then.
+    pub fn end_worker(&mut self, worker: usize, error: Option<Thrown>) -> bool {
         let ended = &mut self.workers[worker];
         if ended.phase == Phase::Crashed {
             return false;
         }
         ended.phase = Phase::Ended;
-        if let Some(error) = error.filter(|_| !ended.has_excuse) {
-            self.thrown.get_or_insert((worker, error));
+        match error {
+            Some(error) if ended.has_excuse && !error.is_slip => self.excused = Some(error.message),
+            Some(error) if self.thrown.is_none() => self.thrown = Some((worker, error)),
+            Some(_) | None => {}
         }
         true
     }
@@ -212,9 +244,9 @@ impl Trial {
                 self.workers[worker].phase = Phase::Running;
                 self.last_news = self.now;
                 return Next::Start(worker);
-            } else if self.is_over() {
+            } else if self.has_wound_down() {
                 return Next::End;
-            } else if self.pause.is_some() && self.is_quiet() {
+            } else if self.is_pause_over() {
                 self.wake();
             } else {
                 self.waits += 1;
@@ -225,7 +257,7 @@ impl Trial {
 
     /// Ends a run in which a worker blocks the thread, or never lets it go.
     pub fn give_up(&mut self) {
-        self.stop.get_or_insert(Stop::Endless);
+        self.stop.get_or_insert(Stop::Blocked);
     }
 
     /// Whether every worker has ended or crashed. Only then does the user's check run.
@@ -273,6 +305,24 @@ impl Trial {
         self.workers.iter().all(|worker| is_done(worker) && worker.queue.is_empty())
     }
 
+    /// Whether the run ends now. It goes on for a while after the last worker, for the tasks that workers have left behind.
+    fn has_wound_down(&mut self) -> bool {
+        if !self.is_over() {
+            return false;
+        }
+        let end = self.limit_after(WIND_DOWN);
+        let end = *self.wind_down.get_or_insert(end);
+        self.has_reached(end)
+    }
+
+    fn limit_after(&self, span: Limit) -> Limit {
+        Limit { time: self.now.plus(span.time), turns: self.requests + self.waits + span.turns }
+    }
+
+    fn has_reached(&self, limit: Limit) -> bool {
+        self.now >= limit.time || self.requests + self.waits >= limit.turns
+    }
+
     /// The workers' indexes, beginning with this one.
     fn workers_from(&self, first: usize) -> impl Iterator<Item = usize> + use<> {
         let count = self.workers.len();
@@ -292,7 +342,7 @@ impl Trial {
     }
 
     fn next_to_start(&self) -> Option<usize> {
-        let start = self.schedule.start;
+        let start = self.decisions.schedule.start;
         let waiting = self
             .workers_from(start.first)
             .find(|worker| self.workers[*worker].phase == Phase::NotStarted)?;
@@ -329,6 +379,8 @@ impl Trial {
         let times = arrivals
             .chain(self.next_expiry())
             .chain(self.pause.as_ref().map(|pause| pause.since.plus(PAUSE_MIN)))
+            .chain(self.pause.as_ref().and_then(|pause| Some(pause.overtime?.time)))
+            .chain(self.wind_down.map(|end| end.time))
             .chain([self.last_news.plus(SILENCE_MAX)]);
         times.filter(|time| *time > self.now).min().unwrap_or(Ms::MAX)
     }
@@ -337,31 +389,30 @@ impl Trial {
     fn serve(&mut self, worker: usize) -> Option<(RequestId, Reply)> {
         self.turn = worker;
         let sent = self.workers[worker].queue.pop_front()?;
-        if self.pauses_at(Hold::Request, &sent) {
-            self.begin_pause(Hold::Request, worker, &sent);
+        if self.pauses_at(sent.point, &sent) {
             self.workers[worker].queue.push_front(sent);
             return None;
         }
-        if self.has_fault(Fault::Crash, &sent) {
-            self.crash(worker, &sent);
+        if self.crashes_at(sent.point, &sent) {
             return None;
         }
 
         let mut reply = self.services.answer(self.now, &self.plan.workers[worker], &sent.request);
-        if reply.has_written() && self.has_fault(Fault::LostReply, &sent) {
-            self.add_trouble(TroubleKind::Fault(Fault::LostReply), worker, &sent);
+        if reply.has_written() && self.has_fault(Fault::LostReply, sent.point, &sent) {
             reply = Reply::Lost;
         }
         self.record(worker, &sent.request, &reply);
 
+        // A worker acts on a yes. After a no, or after its release, it has nothing to protect.
         let is_release = matches!(sent.request.call, Call::Release { .. } | Call::ReleaseUnchecked);
-        let confirms_lease = matches!(reply, Reply::Lease(_)) && !is_release;
-        if confirms_lease && self.pauses_at(Hold::Reply, &sent) {
-            self.begin_pause(Hold::Reply, worker, &sent);
+        let acts_on_reply = !reply.is_refusal() && !is_release;
+        let after =
+            sent.point.filter(|_| acts_on_reply).map(|point| Point { is_after: true, ..point });
+        if self.pauses_at(after, &sent) {
             self.held_reply = Some((sent.id, reply));
             return None;
         }
-        Some((sent.id, reply))
+        (!self.crashes_at(after, &sent)).then_some((sent.id, reply))
     }
 
     fn record(&mut self, worker: usize, request: &Request, reply: &Reply) {
@@ -381,40 +432,65 @@ impl Trial {
         }
     }
 
-    /// Whether the schedule goes this way here. If it has left this decision open, the other way is a branch.
-    fn decide(&mut self, branch: Schedule, is_open: bool) -> bool {
-        if branch == self.schedule {
-            self.decisions_left -= 1;
-            return true;
+    /// Pauses a worker if the schedule says so. A repeat has no point, and so is never hit.
+    fn pauses_at(&mut self, point: Option<Point>, sent: &Sent) -> bool {
+        let Some(point) = point.filter(|_| !self.has_woken) else { return false };
+        if !self.decisions.pauses_at(point, &self.plan) {
+            return false;
         }
-        if is_open && self.decisions_left == 0 {
-            self.branches.push(branch);
-        }
-        false
+        self.add_trouble(None, point, sent);
+        self.add_step(point.worker, StepEvent::Paused);
+        self.pause = Some(Pause {
+            worker: point.worker,
+            since: self.now,
+            chances: 0,
+            expiry: None,
+            overtime: None,
+        });
+        true
     }
 
-    fn pauses_at(&mut self, hold: Hold, sent: &Sent) -> bool {
-        let Some(point) = sent.point.filter(|_| !self.has_woken) else { return false };
-        // To the store, a held reply is like a pause before the next request. It only differs in what the worker does
-        // by itself, such as sending an email, and only the user's check sees that.
-        let can_matter = hold == Hold::Request || self.plan.has_check;
-        let branch = Schedule { pause: Some((hold, point)), ..self.schedule };
-        self.decide(branch, self.schedule.pause.is_none() && can_matter)
+    /// Crashes a worker if the schedule says so.
+    fn crashes_at(&mut self, point: Option<Point>, sent: &Sent) -> bool {
+        let Some(Point { worker, .. }) = point else { return false };
+        if !self.has_fault(Fault::Crash, point, sent) {
+            return false;
+        }
+        self.add_step(worker, StepEvent::Crashed);
+        self.workers[worker].phase = Phase::Crashed;
+        self.workers[worker].queue.clear();
+        true
     }
 
-    fn has_fault(&mut self, fault: Fault, sent: &Sent) -> bool {
-        let Some(point) = sent.point else { return false };
-        let branch = Schedule { fault: Some((fault, point)), ..self.schedule };
-        self.decide(branch, self.schedule.fault.is_none() && self.plan.faults.contains(&fault))
+    fn has_fault(&mut self, fault: Fault, point: Option<Point>, sent: &Sent) -> bool {
+        let Some(point) = point else { return false };
+        let is_hit = self.decisions.has_fault(fault, point, &self.plan);
+        if is_hit {
+            self.add_trouble(Some(fault), point, sent);
+        }
+        is_hit
     }
 
     fn offer_to_wake(&mut self) {
         let Some(pause) = &mut self.pause else { return };
         pause.chances += 1;
-        let branch = Schedule { wake: Some(pause.chances), ..self.schedule };
-        if self.decide(branch, self.schedule.wake.is_none()) {
+        if self.decisions.wakes(Wake::At(pause.chances)) {
             self.wake();
         }
+    }
+
+    /// Whether the pause ends by itself now. Most runs end it as soon as all is quiet, which keeps their stories short.
+    fn is_pause_over(&mut self) -> bool {
+        let is_quiet = self.pause.is_some() && self.is_quiet();
+        let end = self.limit_after(OVERTIME);
+        let Some(pause) = self.pause.as_mut().filter(|_| is_quiet) else { return false };
+        if pause.overtime.is_none() {
+            self.decisions.wakes(Wake::Late);
+        }
+        let end = *pause.overtime.get_or_insert(end);
+
+        let has_ended = self.workers[pause.worker].phase == Phase::Ended;
+        self.decisions.schedule.wake.is_none() || has_ended || self.has_reached(end)
     }
 
     /// The paused worker may also wake when one of its leases has just expired, and nobody has taken the lock yet.
@@ -428,30 +504,18 @@ impl Trial {
         }
     }
 
-    fn begin_pause(&mut self, hold: Hold, worker: usize, sent: &Sent) {
-        self.add_trouble(TroubleKind::Pause(hold), worker, sent);
-        self.add_step(worker, StepEvent::Paused);
-        self.pause = Some(Pause { worker, since: self.now, chances: 0, expiry: None });
-    }
-
     fn wake(&mut self) {
         let Some(Pause { worker, .. }) = self.pause.take() else { return };
         self.add_step(worker, StepEvent::Woken);
         self.has_woken = true;
+        self.wind_down = None;
         self.turn = worker;
         self.last_news = self.now;
     }
 
-    fn crash(&mut self, worker: usize, unsent: &Sent) {
-        self.add_trouble(TroubleKind::Fault(Fault::Crash), worker, unsent);
-        self.add_step(worker, StepEvent::Crashed);
-        self.workers[worker].phase = Phase::Crashed;
-        self.workers[worker].queue.clear();
-    }
-
-    fn add_trouble(&mut self, kind: TroubleKind, worker: usize, sent: &Sent) {
-        self.workers[worker].has_excuse = true;
-        self.troubles.push(Trouble { kind, worker, id: sent.id, call: sent.request.call.name() });
+    fn add_trouble(&mut self, fault: Option<Fault>, point: Point, sent: &Sent) {
+        self.workers[point.worker].has_excuse = true;
+        self.troubles.push(Trouble { fault, point, id: sent.id, call: sent.request.call.name() });
     }
 
     fn add_step(&mut self, worker: usize, event: StepEvent) {

@@ -9,7 +9,7 @@ use super::{
     session::{Connection, Session, SharedSession, Values, lock},
 };
 use crate::{
-    pauses::{Next, RequestId, Trial},
+    pauses::{Next, RequestId, Thrown, Trial},
     time::Ms,
 };
 use core::time::Duration;
@@ -163,7 +163,10 @@ impl<V: Send + 'static, T: 'static> Run<V, T> {
             Err(error) => Err(panic_message(&*error.into_panic())),
         };
 
-        let error = result.as_ref().err().cloned();
+        let error = result
+            .as_ref()
+            .err()
+            .map(|message| Thrown { message: message.clone(), is_slip: false });
         let end = |session: &mut Session| session.trial.end_worker(worker, error);
         if !lock(&self.session).as_mut().is_some_and(end) {
             return;

@@ -162,7 +162,9 @@ where
                 let crashed = ended.trial.crashed().map(|worker| self.plan.workers[worker].clone());
                 let ending = Ending { rows: rows.collect(), results, panics, crashed };
                 let checked = catch_unwind(AssertUnwindSafe(|| (self.check)(&ending)));
-                check_error = checked.err().map(|panic| panic_message(&*panic));
+                let describe =
+                    |panic: Box<_>| format!("{}\nrows: {:?}", panic_message(&*panic), ending.rows);
+                check_error = checked.err().map(describe);
             }
             let driver = RustDriver { values: &ended.values, places: &ended.places };
             search.judge(&ended.trial, check_error.as_deref(), &driver)?;

@@ -27,8 +27,8 @@ impl Place {
 fn own_frames(backtrace: &str) -> impl Iterator<Item = &str> {
     let frames = backtrace.lines().filter_map(|line| line.trim_start().strip_prefix("at ./"));
     let without_column = frames.filter_map(|frame| Some(frame.rsplit_once(':')?.0));
-    // In Fencelab's own tests, the clients' frames are in that package, too.
-    without_column.filter(|frame| !frame.starts_with("src/test/"))
+    // The C library's frames begin with `./`, too. So do those of the clients, in Fencelab's own tests.
+    without_column.filter(|frame| frame.contains(".rs:") && !frame.starts_with("src/test/"))
 }
 
 #[cfg(test)]
@@ -45,7 +45,8 @@ mod tests {
              at ./src/lib.rs:38:41
    3: <core::pin::Pin<P> as core::future::future::Future>::poll
              at /rustc/0123/library/core/src/future/future.rs:133:9
-   4: start_thread";
+   4: start_thread
+             at ./nptl/pthread_create.c:442:8";
         assert_eq!(Vec::from_iter(own_frames(backtrace)), ["tests/worker.rs:21", "src/lib.rs:38"]);
     }
 }

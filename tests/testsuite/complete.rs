@@ -80,7 +80,7 @@ fn every_kind_of_place_has_its_words() {
         ("甲 write \"x\" copy |", "after"),
         ("甲 read |", "S, row, under, fenced, from, ->"),
         ("甲 read S from |", "cache"),
-        ("甲 raise |", "S, row, under, ->"),
+        ("甲 raise |", "S, row, under, with, ->"),
         ("甲 retry |", "delay, lost, reply, copy, ->"),
         (
             "甲 acquire -> |",

@@ -373,10 +373,10 @@ fn a_failure_spreads_its_steps_out_and_says_what_it_rests_on() {
     let failure = search(plan.clone(), &scripts, &names, 0).expect_err("the read isn't fenced");
     for part in [
         "One pause: A, for 12s, before its write arrives.\n",
-        "\n# v1 = a value that is too long for a picture\n",
-        "\n13s  B read row A                  -> value=\"A\"\n",
-        "\n14s  A write \"B\" row A from read   -> accepted  # this write is lost\n",
-        "\n16s  B write \"v1\" row A from read  -> accepted  # overwrites it\n",
+        "\n# \"v1\" = a value that is too long for a picture\n",
+        "\n13s  B read row A                              -> value=\"A\"\n",
+        "\n14s  A write \"B\" row A from read operation 1   -> accepted  # this write is lost\n",
+        "\n16s  B write \"v1\" row A from read operation 2  -> accepted  # overwrites it\n",
         "If it doesn't, write with `blind`.\nTo run only this, add `turns 1, pause 1.3, wake 3`",
     ] {
         assert!(failure.message.contains(part), "{part} is not in\n{failure}");
@@ -413,12 +413,15 @@ fn a_test_that_proves_nothing_fails() {
     let kind = |plan, scripts: &[Vec<Op>]| {
         search(plan, scripts, &PLAIN, 0).err().map(|failure| failure.kind)
     };
-    let with_check = plan(Policy::Any, &PLAIN);
+    let with_rows = plan(Policy::Any, &PLAIN);
+    let with_check = Plan { store: Store::new(Policy::Any), ..with_rows.clone() };
     let without_check = Plan { has_check: false, ..with_check.clone() };
     let nothing = Some(FailureKind::NothingAtRisk);
     assert_eq!(kind(with_check.clone(), &[vec![], vec![]]), nothing);
     assert_eq!(kind(with_check.clone(), &[vec![READ], vec![READ]]), nothing);
     assert_eq!(kind(with_check.clone(), &[vec![write(1)], vec![Op::Read { row: 1 }]]), nothing);
+    assert_eq!(kind(with_rows, &[vec![acquire], vec![acquire]]), nothing);
+    assert_eq!(kind(with_check.clone(), &[vec![acquire, READ], vec![acquire]]), nothing);
     assert_eq!(kind(without_check, &[vec![acquire], vec![acquire]]), nothing);
     assert_eq!(kind(with_check.clone(), &[vec![acquire], vec![acquire]]), None);
 

@@ -158,12 +158,46 @@ fn state_of_the_test_is_reset_or_noticed() {
                 }
             }
         };
-        EveryPause::new(store(), ["A", "B"], worker).check(|_| assert_eq!(sent(), 1))
+        let no_store: Store<u32> = Store::new(Policy::Any);
+        EveryPause::new(no_store, ["A", "B"], worker).check(|_| assert_eq!(sent(), 1))
     };
 
     let leaks = test().run().expect_err("the second run counts on");
     assert!(leaks.message.contains("The same run passed the first time"), "{leaks}");
     assert_eq!(kind(test().before_run(|| *emails.lock().expect("nobody panics") = 0).run()), None);
+}
+
+#[test]
+fn a_task_that_outlives_its_worker_is_paused_too() {
+    let result = test(async |Worker { name, locks, store }| {
+        let lease = wait_for_lock(&locks).await;
+        tokio::spawn(async move {
+            let visits = store.get("visits").await?;
+            sleep(SECOND).await;
+            store.write_with_key("visits", visits + 1, lease.token, &name).await.ok()?;
+            locks.release(&lease).await.ok()
+        });
+    });
+    assert_eq!(kind(result), Some(FailureKind::Harm));
+}
+
+#[test]
+fn a_worker_wakes_right_after_its_own_timeout() {
+    let retries_once = async |Worker { locks, store, .. }: Worker<u32>| {
+        let lease = locks.acquire("visits").await.ok()?;
+        let count = async || {
+            store.raise("visits", lease.token).await.ok()?;
+            store.write("visits", store.get("visits").await? + 1, lease.token).await.ok()
+        };
+        if timeout(2 * SECOND, count()).await.is_err() {
+            timeout(2 * SECOND, count()).await.ok();
+        }
+        locks.release(&lease).await.ok()
+    };
+    let store = Store::new(Policy::GreaterOrEqual).with_row("visits", 0);
+    let test = EveryPause::new(store, ["A", "B"], retries_once)
+        .check(|ending| assert!(ending.rows["visits"] <= 2));
+    assert!(test.run().is_err_and(|failure| failure.message.contains(r#"rows: {"visits": 3}"#)));
 }
 
 #[test]

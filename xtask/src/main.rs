@@ -127,7 +127,7 @@ fn format() -> Outcome {
 
 fn modules() -> Outcome {
     wasm::build_for_site(wasm::Profile::Release)?;
-    npm::package_for_tests(wasm::Profile::Release)
+    npm::package().map(drop)
 }
 
 fn benchmarks(mut options: &[&str]) -> Outcome {

@@ -45,18 +45,13 @@ pub fn element_script(profile: Profile) -> PathBuf {
 
 /// Builds the optimised package. Returns its folder.
 pub fn package() -> Outcome<PathBuf> {
-    package_with(Vec::new(), Profile::Release)
+    build(Profile::Release)
 }
 
-/// Builds the package, and a variant with exports that panic.
-pub fn package_for_tests(profile: Profile) -> Outcome {
-    package_with(vec![("panic-test", folder("fencelab-that-panics", profile))], profile).map(drop)
-}
-
-/// Builds the package and more variants, each a feature of the bindings and a folder that can then be imported.
-fn package_with(more: Vec<(&str, PathBuf)>, profile: Profile) -> Outcome<PathBuf> {
+/// Builds the package, and beside it the variant whose module also draws. Returns the package's folder.
+pub fn build(profile: Profile) -> Outcome<PathBuf> {
     let (package, drawing) = (package_folder(profile), folder("fencelab-that-draws", profile));
-    let variants = [vec![("package", package.clone()), ("draw", drawing.clone())], more].concat();
+    let variants = [("package", package.clone()), ("draw", drawing.clone())];
     wasm::build_for_package(&[&[(MACHINES, package.clone())], &variants[..]].concat(), profile)?;
     for (_, folder) in &variants {
         complete(folder)?;

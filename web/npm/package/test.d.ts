@@ -5,7 +5,10 @@ import type { Lease as ManagersLease, Policy, Refused } from "./index.js";
  * Runs your workers once for each single long pause, in virtual time, and judges each run. Rejects with a `TestFailure`
  * at the first run that fails, and if the test proves nothing.
  */
-export function everyPause<Value = unknown, Result = unknown>(options: TestOptions<Value, Result>): Promise<Pass>;
+export function everyPause<Value = unknown, Result = unknown>(
+  options: TestOptions<Value, Result>,
+  // biome-ignore lint/suspicious/noConfusingVoidType: Node's `test` only takes a function that returns a promise of void.
+): Promise<Pass & void>;
 
 /** A test of workers whose store holds a `Value` in each row, and who return a `Result`. */
 export interface TestOptions<Value = unknown, Result = unknown> {
@@ -138,7 +141,7 @@ export interface TestFailure extends Error {
   /**
    * - `harm`: a run has harm that isn't allowed.
    * - `check`: your own check failed.
-   * - `threw`: a worker threw, although nothing had gone wrong for it.
+   * - `threw`: a worker threw, although nothing had gone wrong for it, or it threw a `TypeError` or a `ReferenceError`.
    * - `never-ends`: a worker never ends, or waits for real I/O.
    * - `nothing-at-risk`: no two workers met, so no run could have failed.
    * - `unrepeatable`: the same run sent other requests when it was repeated.

@@ -49,7 +49,7 @@ export interface Trial {
     isBlind: boolean,
   ): boolean;
   /** Returns false if the worker had crashed. */
-  endWorker(worker: number, error: string | undefined): boolean;
+  endWorker(worker: number, error: string | undefined, isSlip: boolean): boolean;
   next(now: number): Next;
   isComplete(): boolean;
   rows(): [row: string, value: number][];

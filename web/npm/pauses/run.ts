@@ -8,6 +8,9 @@ import { linesOf } from "./place";
 import type { VirtualTime } from "./time";
 import { Values } from "./values";
 
+/** What JavaScript itself throws at a mistake in the code. */
+const SLIPS = ["ReferenceError", "TypeError"];
+
 export function messageOf(error: unknown): string {
   const { name, message } = Object(error) as Partial<Error>;
   if (typeof message !== "string") return inspect(error);
@@ -86,12 +89,12 @@ export class Run implements Describer {
   async #work(worker: number): Promise<void> {
     const connection = this.#connect(worker);
     const { name } = connection;
-    const hasEnded = (error?: string): boolean => !this.#isOver && this.#trial.endWorker(worker, error);
     try {
       const result = await this.#options.run({ name, locks: lockClient(connection), store: storeClient(connection) });
-      if (hasEnded()) this.#results.set(name, result);
+      if (!this.#isOver && this.#trial.endWorker(worker, undefined, false)) this.#results.set(name, result);
     } catch (error) {
-      if (hasEnded(messageOf(error))) this.#errors.set(name, error);
+      const isSlip = SLIPS.includes(Object(error).name);
+      if (!this.#isOver && this.#trial.endWorker(worker, messageOf(error), isSlip)) this.#errors.set(name, error);
     }
   }
 

@@ -19,6 +19,17 @@ const TICKS_MAX = 100_000;
 /** Node's own mock timers replace this property. */
 const { setImmediate } = timers;
 
+function realTimer(): Error {
+  return badArgument("timers", {
+    zh: "有个worker用了真实的定时器，测试控制不了：它的函数多半在测试开始前就存进了变量，比如promisify(setTimeout)。请改成用时再取：const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))",
+    en: "a worker has set a real timer, which the test can't control. Its function was probably saved before the test began, as with promisify(setTimeout). Look it up at each call: const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))",
+  });
+}
+
+function countRealTimers(): number {
+  return process.getActiveResourcesInfo().filter((kind) => kind === "Timeout").length;
+}
+
 export class VirtualTime {
   readonly #fakeTimers: ReturnType<typeof withGlobal>;
   readonly #realNextTick = process.nextTick;
@@ -26,6 +37,8 @@ export class VirtualTime {
   #clock!: Clock;
   /** How many runs have begun since the timers were installed. It's 0 while they aren't. */
   #runs = 0;
+  /** How many real timers were waiting when the run began. */
+  #realTimers = 0;
   /** The timer that wakes the core, and its time. */
   #alarm: { timer: ReturnType<Clock["setTimeout"]>; at: number } | undefined;
 
@@ -62,6 +75,7 @@ export class VirtualTime {
     this.#clock.runMicrotasks();
     this.#clock.reset();
     this.#alarm = undefined;
+    this.#realTimers = countRealTimers();
 
     const generator = xoroshiro128plus(SEED);
     // Without a jump, the first numbers of a small seed are all close to 1.
@@ -89,6 +103,8 @@ export class VirtualTime {
   /** Fires the next timer, or goes to this time if that comes first. */
   advance(until: number): void {
     if (this.#alarm?.at !== until) {
+      // A real timer never fires in a run, so a worker's timeout would go untested.
+      if (countRealTimers() > this.#realTimers) throw realTimer();
       if (this.#alarm) this.#clock.clearTimeout(this.#alarm.timer);
       this.#alarm = { timer: this.#clock.setTimeout(() => {}, until - this.now), at: until };
     }

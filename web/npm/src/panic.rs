@@ -28,10 +28,3 @@ pub fn recover() {
     // replaces that one. So for one call, an object from before the panic would pass as a new one.
     schedule_reinit();
 }
-
-/// For tests: traps without a panic, like running out of memory does.
-#[cfg(all(feature = "panic-test", target_arch = "wasm32"))]
-#[wasm_bindgen(js_name = trapForTest, skip_typescript)]
-pub fn trap_for_test() {
-    std::arch::wasm32::unreachable();
-}

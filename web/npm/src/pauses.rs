@@ -11,7 +11,8 @@ use fencelab::{
     LockError, Store, Token, Versioned, Written,
     ids::ValueId,
     pauses::{
-        Call, Driver, Failure, Next, Plan, Reply, Request, RequestId, Search, Trial, WriteCall,
+        Call, Driver, Failure, Next, Plan, Reply, Request, RequestId, Search, Thrown, Trial,
+        WriteCall,
     },
 };
 use serde::Serialize;
@@ -233,8 +234,8 @@ impl RawTrial {
     }
 
     #[wasm_bindgen(js_name = endWorker)]
-    pub fn end_worker(&mut self, worker: usize, error: Option<String>) -> bool {
-        self.0.end_worker(worker, error)
+    pub fn end_worker(&mut self, worker: usize, error: Option<String>, is_slip: bool) -> bool {
+        self.0.end_worker(worker, error.map(|message| Thrown { message, is_slip }))
     }
 
     pub fn next(&mut self, now: f64) -> Outcome {

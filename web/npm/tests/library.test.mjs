@@ -53,7 +53,7 @@ test("the tests of a worker pass, and the guide's fails as shown once its raise 
   compile(["visits.test.mts", "example.test.mts"]);
   for (const file of ["visits.test.mts", "example.test.mts"]) {
     const { status, stdout } = runTests(file);
-    assert.ok(status === 0 && stdout.includes("Held in"), stdout);
+    assert.ok(status === 0 && /pass [12]/.test(stdout), stdout);
   }
 
   const broken = block("ts")

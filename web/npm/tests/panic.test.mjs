@@ -1,33 +1,38 @@
 // A panic is an error of one call, not the end of the package.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { folder, folderThatPanics, load, seed, thrown } from "./support.mjs";
+import { folder, load, seed, thrown } from "./support.mjs";
 
-// Only the large module has exports that panic, and only the slim entry has its classes there.
-const { FencedStore, LeaseManager, TokenGenerator, edit, initSync, run } = await load(folderThatPanics, "slim.js");
-initSync(readFileSync(join(folderThatPanics, "fencelab_bg.wasm")));
-const glue = await load(folderThatPanics, "fencelab.js");
-const { guard } = await load(folderThatPanics, "api.js");
-const trap = guard.wrap(glue.trapForTest);
+// The slim entry has its classes in the large module, so one guard has both the classes and the functions.
+const { FencedStore, LeaseManager, TokenGenerator, edit, initSync, run } = await load(folder, "slim.js");
+initSync(readFileSync(join(folder, "fencelab_bg.wasm")));
+const glue = await load(folder, "fencelab.js");
+const { guard } = await load(folder, "api.js");
 
-const { backup: realBackup } = glue.RawFencedStore.prototype;
+/** Traps without a panic, as running out of memory does. */
+const trap = guard.wrap(() => {
+  const beyondMemory = Object.assign(new glue.RawFencedStore("any", [], []), { __wbg_ptr: 2 ** 31 });
+  beyondMemory.policy();
+});
 
-/** Calls a method of the store that panics, by putting the panic behind `backup`. */
+/** Panics in the middle of a write, which is the worst moment. Rust calls `Object.is` there, to compare with `read`. */
 const panic = (store) => {
-  glue.RawFencedStore.prototype.backup = glue.RawFencedStore.prototype.panicForTest;
+  store.write({ token: 1n, value: "x" });
+  const realIs = Object.is;
+  Object.is = () => new glue.RawFencedStore("no such policy", [], []);
   try {
-    store.backup();
+    store.write({ token: 2n, value: "y", read: { value: "x" } });
   } finally {
-    glue.RawFencedStore.prototype.backup = realBackup;
+    Object.is = realIs;
   }
 };
 
 test("after a panic the next call works, as often as it happens", () => {
   for (let round = 0; round < 5; round += 1) {
     const error = thrown("panic", () => panic(new FencedStore("greater")));
-    assert.match(error.message, /asked for by a test/);
+    assert.match(error.message, /checked the policy/);
     assert.match(error.message, /next call works/);
     assert.equal(run(seed).passed, true);
     assert.equal(new FencedStore("any").write({ value: "x" }).accepted, true);
@@ -100,22 +105,13 @@ test("a panic says nothing on the console", () => {
   assert.deepEqual(said, []);
 });
 
-test("the package that ships cannot be made to panic", async () => {
-  assert.ok(existsSync(folder));
-  for (const script of ["fencelab.js", "machines.js"]) {
-    const shipped = await load(folder, script);
-    assert.equal("panicForTest" in shipped.RawFencedStore.prototype, false);
-    assert.equal("trapForTest" in shipped, false);
-  }
-});
-
 test("the small module recovers from a panic by itself, and a panic of the large one costs it no object", async () => {
-  const { FencedStore: Small } = await load(folderThatPanics, "index.js");
+  const { FencedStore: Small } = await load(folder, "index.js");
   const store = new Small("greater", { rows: { price: "100" } });
   thrown("panic", trap);
   assert.equal(store.row("price").value, "100");
 
-  const { RawFencedStore } = await load(folderThatPanics, "machines.js");
+  const { RawFencedStore } = await load(folder, "machines.js");
   RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy", [], []);
   assert.match(thrown("panic", () => store.backup()).message, /checked the policy/);
   thrown("gone", () => store.row("price"));

@@ -22,11 +22,11 @@ for (const { name, found, test: options, program } of WORKERS) {
     assert.equal((await failureOf({ ...options(false), replay: failure.replay })).timeline, failure.timeline);
     assert.ok(run(failure.timeline).passed);
     assert.match(draw(failure.timeline), /^<svg/);
-    assert.match((await everyPause(options(true))).message, /^Held in \d+ runs of 2 workers/);
+    assert.match((await everyPause(options(true))).message, /^Held in [\d,]+ runs of 2 workers/);
     if (!program) return;
 
     assert.ok(!run(failure.timeline).verdicts.find(({ property }) => property === found).holds);
-    assert.ok(explore(program(false)).broken.some(({ property }) => property === found));
+    assert.ok(explore(program(false)).broken.some(({ problem }) => problem === found));
     assert.equal(explore(program(true)).answer, "safe");
   });
 }
@@ -62,7 +62,7 @@ test("a worker that never ends is told so, and the real timers come back", async
     [
       async ({ locks }) => {
         const lease = await locks.acquire({ lock: "L" });
-        setInterval(() => locks.renew(lease), 3_000);
+        if (lease.granted) setInterval(() => locks.renew(lease), 3_000);
         await readFile(import.meta.filename);
       },
       /^A keeps sending requests/,
@@ -98,11 +98,10 @@ test("a rival that polls for a row or spins for a lock makes no endless runs", a
       while (name === "A" && !(await store.row("done")).value) await sleep(100);
     }),
   );
-  await everyPause(
-    workers(async ({ locks }) => {
-      while (!(await locks.acquire({ lock: "L", lease: 1_000 })).granted);
-    }),
-  );
+  const spins = async ({ locks }) => {
+    while (!(await locks.acquire({ lock: "L", lease: 1_000 })).granted);
+  };
+  await everyPause(workers(spins, { allow: ["acknowledged-write-lost"] }));
 });
 
 test("the user's check sees what a worker does by itself after a check of the lock", async () => {
@@ -121,6 +120,58 @@ test("the user's check sees what a worker does by itself after a check of the lo
   assert.match(failure.message, /^One pause: A, for \d+s, right after its check has succeeded \(.*pauses.test.mjs:/m);
 });
 
+test("a pause can outlast a timeout that is longer than the lease", async () => {
+  const retriesAfterTimeout = (wait) => ({
+    store: { policy: "version", rows: { visits: 0 } },
+    workers: ["A", "B"],
+    async run({ store }) {
+      for (;;) {
+        const read = await store.row("visits");
+        const written = await Promise.race([store.write({ row: "visits", value: read.value + 1, read }), wait(30_000)]);
+        if (written?.accepted) return;
+      }
+    },
+    check: ({ rows }) => rows.visits === 2,
+  });
+  const failure = await failureOf(retriesAfterTimeout((ms) => sleep(ms)));
+  assert.match(failure.message, /rows: \{ visits: 3 \}/);
+
+  const stop = new AbortController();
+  const realSleep = sleep;
+  const savedEarlier = retriesAfterTimeout((ms) => realSleep(ms, undefined, { signal: stop.signal }));
+  await assert.rejects(everyPause(savedEarlier), /has set a real timer/);
+  stop.abort();
+});
+
+test("a crash can come between a write and what the worker does after it", async () => {
+  let emails;
+  const failure = await failureOf({
+    store: { policy: "absent" },
+    workers: ["A", "B"],
+    faults: ["crash"],
+    beforeRun: () => {
+      emails = 0;
+    },
+    async run({ store }) {
+      if ((await store.write({ row: "sent", value: true })).accepted) emails += 1;
+    },
+    check: () => emails === 1,
+  });
+  assert.match(failure.message, /^One crash: A, right after its write has succeeded/m);
+});
+
+test("after a refusal, a pass counts a worker's own errors, and JavaScript's fail the test", async () => {
+  const throwsIfDenied = (error) =>
+    workers(
+      async ({ locks }) => {
+        if (!(await locks.acquire({ lock: "L", lease: Infinity })).granted) throw error;
+      },
+      { check() {} },
+    );
+  assert.match((await everyPause(throwsIfDenied(new Error("busy")))).message, /In \d+ of them, a worker threw.*: busy/);
+  assert.match((await failureOf(throwsIfDenied(new ReferenceError("slep")))).message, /^B's code has a mistake/);
+});
+
 test("a row holds a copy, and a long value gets a short label", async () => {
   const order = (state) => ({ state, items: ["kettle", "teapot"] });
   const failure = await failureOf({
@@ -133,18 +184,16 @@ test("a row holds a copy, and a long value gets a short label", async () => {
     },
     check: ({ rows }) => assert.deepEqual(rows.order, order("sent")),
   });
-  assert.match(
-    failure.timeline,
-    /^# v2 = \{ items: \[ 'kettle', 'teapot' \], state: 'paid' \}\n.*A write "v2" row order from read +-> accepted/ms,
-  );
+  assert.match(failure.timeline, /^# "state: 'paid'" = \{ items: \[ 'kettle', 'teapot' \], state: 'paid' \}$/m);
+  assert.match(failure.timeline, /A write "state: 'paid'" row order from read +-> accepted/);
   assert.equal(failure.cause.code, "ERR_ASSERTION");
 });
 
 test("a slip in a worker or in the options fails the test, even if the worker catches it", async () => {
-  const slip = new TypeError("a slip");
+  const slip = new RangeError("a slip");
   const thrown = await failureOf(workers(() => Promise.reject(slip), { lang: "zh" }));
   assert.deepEqual([thrown.kind, thrown.cause], ["threw", slip]);
-  assert.match(thrown.message, /^A没有被暂停.*TypeError: a slip/);
+  assert.match(thrown.message, /^A没有被暂停.*RangeError: a slip/);
 
   const wrong = {
     "request.token": workers(({ store }) => store.raise({ row: "done", token: 41 }).catch(() => {})),

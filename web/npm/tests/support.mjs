@@ -12,9 +12,6 @@ export const target = resolve(root, process.env.CARGO_TARGET_DIR ?? "target");
 /** The built package. */
 export const folder = process.env.FENCELAB_NPM ?? join(target, "npm/fencelab");
 
-/** The same with an export that panics. */
-export const folderThatPanics = `${folder}-that-panics`;
-
 /** Imports a file of a folder. */
 export const load = (from, file) => import(pathToFileURL(join(from, file)));
 

@@ -10,7 +10,7 @@ export type Example = {
 export type ExploreAnswer = "broken" | "safe" | "stopped" | "nothing-to-break";
 
 /** Why a text in which nothing goes wrong isn't called safe. */
-export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | "fence-lost" | "unwritten-goal" | "misspelt-name" | "idle-client" | "ignored-fault" | "unused-read";
+export type ExploreReason = "no-late-write" | "open" | "deadlock" | "starved" | "fence-lost" | "unwritten-goal" | "misspelt-name" | "idle-client" | "ignored-fault" | "unused-read" | "not-modelled";
 
 /** What came of trying every order. */
 export type Explored = {

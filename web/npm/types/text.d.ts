@@ -105,6 +105,7 @@ export type DiagnosticCode =
   | "expectation-in-program"
   | "name-in-front"
   | "then-write"
+  | "option-of-timelines"
   | "no-read"
   | "no-write"
   | "impossible-answer"

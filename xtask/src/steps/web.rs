@@ -55,7 +55,7 @@ pub fn build_site() -> Outcome {
 
 fn build_package() -> Outcome {
     static IS_BUILT: AtomicBool = AtomicBool::new(false);
-    once(&IS_BUILT, || npm::package_for_tests(Profile::Release))
+    once(&IS_BUILT, || npm::package().map(drop))
 }
 
 /// Several steps need the same site and package.
@@ -74,7 +74,7 @@ pub fn types() -> Outcome {
 }
 
 pub fn package() -> Outcome {
-    npm::package_for_tests(Profile::Dev)?;
+    npm::build(Profile::Dev)?;
     run(&mut node_tests(Profile::Dev)?)
 }
 

@@ -175,12 +175,4 @@ impl RawFencedStore {
             self.0.restore(&backup.0);
         }
     }
-
-    /// For tests: panics in the middle of a change, which is the worst moment.
-    #[cfg(feature = "panic-test")]
-    #[expect(clippy::panic, reason = "this is what it is for")]
-    #[wasm_bindgen(js_name = panicForTest)]
-    pub fn panic_for_test(&mut self) {
-        panic!("asked for by a test");
-    }
 }

@@ -1,0 +1,63 @@
+//! Follows a run's schedule, and lists the runs that branch off from it.
+//!
+//! A schedule makes up to three decisions: the pause, the waking and the fault. After its last one, each chance for
+//! another decision is a branch. That way, each run is listed once.
+
+use super::{
+    plan::{Fault, Plan},
+    schedule::{Point, Schedule, Wake},
+};
+
+pub(super) struct Decisions {
+    pub(super) schedule: Schedule,
+    /// How many of the schedule's decisions are still to come.
+    pub(super) left: usize,
+    pub(super) branches: Vec<Schedule>,
+}
+
+impl Decisions {
+    pub(super) fn new(schedule: Schedule) -> Self {
+        let left = schedule.points().count() + usize::from(schedule.wake.is_some());
+        Self { schedule, left, branches: Vec::new() }
+    }
+
+    pub(super) fn pauses_at(&mut self, point: Point, plan: &Plan) -> bool {
+        let is_open = self.schedule.pause.is_none() && self.is_worth_trying(point, plan);
+        self.decide(Schedule { pause: Some(point), ..self.schedule }, is_open)
+    }
+
+    pub(super) fn has_fault(&mut self, fault: Fault, point: Point, plan: &Plan) -> bool {
+        let is_asked_for = self.schedule.fault.is_none() && plan.faults.contains(&fault);
+        let is_open = is_asked_for && self.is_worth_trying(point, plan);
+        self.decide(Schedule { fault: Some((fault, point)), ..self.schedule }, is_open)
+    }
+
+    /// A run that wakes late is the first to see the chances that come after the usual end of its pause.
+    pub(super) fn wakes(&mut self, wake: Wake) -> bool {
+        let is_open = matches!(self.schedule.wake, None | Some(Wake::Late));
+        self.decide(Schedule { wake: Some(wake), ..self.schedule }, is_open)
+    }
+
+    /// To the store, trouble right after a request is like trouble before the next one. It differs only in what the
+    /// worker does by itself in between, such as sending an email, and only the user's check sees that. Such trouble
+    /// comes alone, because combining it would make four times as many runs.
+    fn is_worth_trying(&self, point: Point, plan: &Plan) -> bool {
+        let mut earlier = self.schedule.points();
+        if point.is_after {
+            return plan.has_check && earlier.next().is_none();
+        }
+        !earlier.any(|point| point.is_after)
+    }
+
+    /// Whether the schedule goes this way here. If it has left this decision open, the other way is a branch.
+    fn decide(&mut self, branch: Schedule, is_open: bool) -> bool {
+        if branch == self.schedule {
+            self.left -= 1;
+            return true;
+        }
+        if is_open && self.left == 0 {
+            self.branches.push(branch);
+        }
+        false
+    }
+}
