@@ -5,7 +5,7 @@
 
 use super::{
     plan::{Fault, Plan},
-    schedule::{Point, Schedule, Wake},
+    schedule::{Pace, Point, Schedule},
 };
 
 pub(super) struct Decisions {
@@ -28,14 +28,14 @@ impl Decisions {
 
     pub(super) fn has_fault(&mut self, fault: Fault, point: Point, plan: &Plan) -> bool {
         let is_asked_for = self.schedule.fault.is_none() && plan.faults.contains(&fault);
-        let is_open = is_asked_for && self.is_worth_trying(point, plan);
+        // Late starts are about the length of a pause, and their many timers make each run slow.
+        let is_late = self.schedule.start.pace == Pace::Late;
+        let is_open = is_asked_for && !is_late && self.is_worth_trying(point, plan);
         self.decide(Schedule { fault: Some((fault, point)), ..self.schedule }, is_open)
     }
 
-    /// A run that wakes late is the first to see the chances that come after the usual end of its pause.
-    pub(super) fn wakes(&mut self, wake: Wake) -> bool {
-        let is_open = matches!(self.schedule.wake, None | Some(Wake::Late));
-        self.decide(Schedule { wake: Some(wake), ..self.schedule }, is_open)
+    pub(super) fn wakes_at(&mut self, chance: u32) -> bool {
+        self.decide(Schedule { wake: Some(chance), ..self.schedule }, self.schedule.wake.is_none())
     }
 
     /// To the store, trouble right after a request is like trouble before the next one. It differs only in what the

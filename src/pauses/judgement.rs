@@ -85,7 +85,9 @@ impl Judgement<'_> {
     }
 
     fn thrown(&self) -> Option<Complaint<'_>> {
-        let (worker, thrown) = self.trial.thrown.as_ref()?;
+        let Some((worker, thrown)) = &self.trial.thrown else {
+            return self.trial.uncaught.as_deref().map(Complaint::Uncaught);
+        };
         let (worker, error) = (&self.plan.workers[*worker], &thrown.message);
         Some(if thrown.is_slip {
             Complaint::Slip { worker, error }

@@ -77,10 +77,11 @@ impl<Id: Ord> Labels<Id> {
 
 /// The parts such as `balance: 70` of an object, as JavaScript and Rust print it.
 fn fields(text: &str) -> impl Iterator<Item = &str> {
-    let parts = text.split([',', '{', '}', '[', ']', '(', ')']).map(str::trim);
-    parts.filter(|part| {
-        part.split_once(": ").is_some_and(|(_, value)| value.matches('\'').count() % 2 == 0)
-    })
+    let is_whole = |part: &&str| {
+        let count = |signs: &[char]| part.matches(signs).count();
+        part.contains(": ") && count(&['\'']) % 2 == 0 && count(&['[', '(']) == count(&[']', ')'])
+    };
+    text.split([',', '{', '}']).map(str::trim).filter(is_whole)
 }
 
 /// The line that gives a picture this headline's first line as its title.

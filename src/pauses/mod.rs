@@ -7,7 +7,7 @@
 //! | file | job |
 //! |---|---|
 //! | `plan` | a test's settings and limits |
-//! | `request` | what a worker can ask, and the replies |
+//! | `request`, `protocol` | what a worker can ask, the replies, and what a driver is told |
 //! | `services` | answers a request, with a `LockService` and a `Store` |
 //! | `schedule`, `decisions` | name one run by who starts and where its trouble is, and list the runs that branch off |
 //! | `repeats` | notices a worker that polls, so that it doesn't make endless runs |
@@ -22,6 +22,7 @@ mod decisions;
 mod judgement;
 mod labels;
 mod plan;
+mod protocol;
 mod repeats;
 mod report;
 mod request;
@@ -35,7 +36,8 @@ mod trial;
 
 pub use judgement::Driver;
 pub use plan::{Fault, Plan};
+pub use protocol::{Next, Thrown, Ticket};
 pub use report::{Failure, FailureKind, Pass};
 pub use request::{Call, Reply, Request, RequestId, WriteCall};
 pub use search::Search;
-pub use trial::{Next, Thrown, Ticket, Trial};
+pub use trial::Trial;

@@ -102,6 +102,7 @@ pub(super) enum Complaint<'c> {
     Check(&'c str),
     Threw { worker: &'c str, error: &'c str },
     Slip { worker: &'c str, error: &'c str },
+    Uncaught(&'c str),
     KeepsSending(&'c str),
     Stuck(&'c str),
     Blocked,
@@ -124,7 +125,7 @@ impl Complaint<'_> {
             | Self::UnreachedReplay
             | Self::InvalidLease(_) => FailureKind::BadSetup,
             Self::Check(_) => FailureKind::Check,
-            Self::Threw { .. } | Self::Slip { .. } => FailureKind::Threw,
+            Self::Threw { .. } | Self::Slip { .. } | Self::Uncaught(_) => FailureKind::Threw,
             Self::KeepsSending(_) | Self::Stuck(_) | Self::Blocked => FailureKind::NeverEnds,
             Self::Unrepeatable { .. } => FailureKind::Unrepeatable,
             Self::NeverMet | Self::MetOnlyOnLock | Self::NothingWritten => {
@@ -168,6 +169,9 @@ impl Complaint<'_> {
             Self::Slip { worker, error } => {
                 say!(lang, zh: "{worker}的代码有错：{error}", en: "{worker}'s code has a mistake: {error}")
             }
+            Self::Uncaught(error) => say!(lang,
+                zh: "定时器的回调抛出了错误，没有人捕获，真实的进程会因此退出：{error}",
+                en: "A timer's callback threw, and nothing caught it, which would end a real process: {error}"),
             Self::KeepsSending(worker) => {
                 let (steps, requests) = (grouped(STEPS_MAX as u64), grouped(TURNS_MAX.into()));
                 say!(lang,
@@ -229,7 +233,7 @@ pub(super) fn trouble(trouble: &Trouble, plan: &Plan, pause: Ms, places: &[Strin
     let length = if pause == Ms::ZERO {
         say!(lang, zh: "一瞬间", en: "a moment")
     } else {
-        pause.to_string()
+        spell_time(pause)
     };
     let what = match (trouble.fault, trouble.point.is_after) {
         (None, false) => say!(lang,

@@ -1,5 +1,6 @@
 //! What a worker can ask the lock service and the store, and their replies.
 
+use super::plan::LEASE_MAX;
 use crate::{
     facade::{Lease, LockError, Versioned, Written},
     ids::ValueId,
@@ -114,6 +115,17 @@ impl Call {
             Self::Write(_) => "write",
             Self::Recorded => "recorded",
         }
+    }
+
+    /// Whether the lease that it names, if any, fits into a run.
+    pub(super) fn has_valid_lease(&self) -> bool {
+        let (Self::Acquire { lease: Some(length) } | Self::Renew { lease: Some(length), .. }) =
+            *self
+        else {
+            return true;
+        };
+        let is_whole = length.subsec_nanos().is_multiple_of(1_000_000);
+        length == Lease::FOREVER || (is_whole && !length.is_zero() && length <= LEASE_MAX.into())
     }
 
     pub(super) fn is_about_row(&self) -> bool {

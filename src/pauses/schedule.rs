@@ -1,6 +1,7 @@
 //! Names one run: how the workers start, and where the pause and the fault are. Its text is a failure's `replay`.
 
 use super::plan::Fault;
+use crate::word::words;
 use std::{
     cmp::{Ordering, Reverse},
     fmt,
@@ -9,10 +10,23 @@ use std::{
 /// How the workers start. The others follow `first` in the order of their list.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Start {
-    /// All start at once. Otherwise, each starts when those before it have ended, or are stopped and have lost their
-    /// leases. Only that way does a worker that asks for the lock once get it during another's pause.
-    pub(super) together: bool,
+    pub(super) pace: Pace,
     pub(super) first: usize,
+}
+
+words! {
+    /// When the workers after the first one start.
+    #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+    pub enum Pace;
+
+    /// Each starts when those before it have ended, or are stopped and have lost their leases. Only that way does a
+    /// worker that asks for the lock once get it during another's pause.
+    Turns = "turns",
+    /// All start at once.
+    Together = "together",
+    /// As in turns, but a pause first lasts far longer. That outlasts the times that only the workers know, such as a
+    /// timeout, or the end of a claim that they keep in a row.
+    Late = "late",
 }
 
 /// A moment in one worker's code.
@@ -25,20 +39,12 @@ pub(super) struct Point {
     pub(super) is_after: bool,
 }
 
-/// When a pause ends, if not as soon as the other workers have nothing left to do.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Wake {
-    /// At this chance, counted from 1.
-    At(u32),
-    /// Only when the paused worker's own timeouts have had their time.
-    Late,
-}
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Schedule {
     pub(super) start: Start,
     pub(super) pause: Option<Point>,
-    pub(super) wake: Option<Wake>,
+    /// The chance at which the pause ends, from 1. Without it, the pause ends when nothing else can happen.
+    pub(super) wake: Option<u32>,
     pub(super) fault: Option<(Fault, Point)>,
 }
 
@@ -77,18 +83,12 @@ impl Schedule {
         };
 
         let mut parts = text.split(',').map(|part| part.trim().split_once(' '));
-        let (how, first) = parts.next()??;
-        let together = match how {
-            "turns" => false,
-            "together" => true,
-            _ => return None,
-        };
-        let mut schedule = Self::plain(Start { together, first: worker(first)? });
+        let (pace, first) = parts.next()??;
+        let mut schedule = Self::plain(Start { pace: pace.parse().ok()?, first: worker(first)? });
         for part in parts {
             match part? {
                 ("pause", place) => schedule.pause = Some(point(place)?),
-                ("wake", "late") => schedule.wake = Some(Wake::Late),
-                ("wake", chance) => schedule.wake = Some(Wake::At(chance.parse().ok()?)),
+                ("wake", chance) => schedule.wake = Some(chance.parse().ok()?),
                 (fault, place) => schedule.fault = Some((fault.parse().ok()?, point(place)?)),
             }
         }
@@ -118,15 +118,12 @@ impl fmt::Display for Point {
 /// Such as `turns 1, pause 1.3, wake 2, crash 2.4`.
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let how = if self.start.together { "together" } else { "turns" };
-        write!(f, "{how} {}", self.start.first + 1)?;
+        write!(f, "{} {}", self.start.pace, self.start.first + 1)?;
         if let Some(point) = self.pause {
             write!(f, ", pause {point}")?;
         }
-        match self.wake {
-            Some(Wake::At(chance)) => write!(f, ", wake {chance}")?,
-            Some(Wake::Late) => f.write_str(", wake late")?,
-            None => {}
+        if let Some(chance) = self.wake {
+            write!(f, ", wake {chance}")?;
         }
         if let Some((fault, point)) = self.fault {
             write!(f, ", {fault} {point}")?;

@@ -5,7 +5,7 @@ use super::{
     plan::{Plan, REQUESTS_MAX},
     report::{self, Complaint, Excused, Failure, Pass},
     request::{Call, Reply},
-    schedule::{Schedule, Start},
+    schedule::{Pace, Schedule, Start},
     step::{Step, StepEvent},
     trial::Trial,
 };
@@ -13,7 +13,7 @@ use crate::timeline::limits::WORKERS_MAX;
 use std::{collections::BTreeSet, sync::Arc};
 
 /// The start of the first run. Its workers take turns, so even timers that nobody can seed leave its requests the same.
-const FIRST_START: Start = Start { together: false, first: 0 };
+const FIRST_START: Start = Start { pace: Pace::Turns, first: 0 };
 
 /// Which worker has sent which kind of request to which lock or row.
 type Requests = BTreeSet<(usize, &'static str, String)>;
@@ -194,8 +194,7 @@ fn first_schedules(plan: &Plan) -> Result<BTreeSet<Schedule>, Complaint<'_>> {
         let schedule = Schedule::parse(replay, count).ok_or(Complaint::UnreadableReplay(replay))?;
         return Ok(BTreeSet::from([schedule]));
     }
-    let starts =
-        (0..count).flat_map(|first| [false, true].map(|together| Start { together, first }));
+    let starts = (0..count).flat_map(|first| Pace::ALL.map(|pace| Start { pace, first }));
     Ok(starts.map(Schedule::plain).collect())
 }
 

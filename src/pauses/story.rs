@@ -10,12 +10,14 @@ use crate::{
     ids::ValueId,
     lang::{Lang, pick, say},
     run::{Run, run},
+    sim::EventKind,
     store::Policy,
     time::Ms,
-    timeline::{Parsed, Severity, ast::Harm, parse},
-    verdict::{Headline, Outcome},
+    timeline::{Parsed, Severity, ast::Harm, parse, spell_time},
+    verdict::{Headline, Outcome, Verdict},
     wording,
 };
+use std::mem::{Discriminant, discriminant};
 
 /// The least time between two steps of a failure's timeline. The longest one that changes nothing else is taken.
 const GAPS_MS: [u32; 14] =
@@ -83,16 +85,11 @@ impl Story {
     pub(super) fn spread_out(self) -> Self {
         let length = self.script.lines.last().map_or(Ms::ZERO, |line| line.at);
         let length = if length == Ms::ZERO { RUN_MIN } else { length };
-        // Whether two workers believe that they hold the lock at one moment doesn't matter to any failure.
-        let verdicts = |run: &Run| -> Vec<bool> {
-            let about_harm = run.verdicts.iter().filter(|verdict| verdict.property.is_harm());
-            about_harm.map(|verdict| verdict.holds()).collect()
-        };
-
+        let own_outline = outline(&self.run);
         for gap in GAPS_MS.into_iter().filter(|gap| *gap <= length.0 / RUN_TO_GAP_MIN).map(Ms) {
             let parsed = parse(&text(&self.script, gap));
             let run = run(&parsed.timeline);
-            if parsed.is_readable() && run.all_passed() && verdicts(&run) == verdicts(&self.run) {
+            if parsed.is_readable() && run.all_passed() && outline(&run) == own_outline {
                 return Self { gap, parsed, run, ..self };
             }
         }
@@ -107,9 +104,8 @@ impl Story {
     /// The sentence about this harm.
     pub(super) fn headline(&self, harm: Harm, lang: Lang) -> String {
         let timeline = &self.parsed.timeline;
-        let is_about_harm = |verdict: &&crate::verdict::Verdict| {
-            Problem::from(harm) == Problem::Property(verdict.property)
-        };
+        let is_about_harm =
+            |verdict: &&Verdict| Problem::from(harm) == Problem::Property(verdict.property);
         match self.run.verdicts.iter().find(is_about_harm) {
             // A run's headline names the worst harm, even if that is allowed.
             Some(verdict) if !timeline.allowed.is_empty() => {
@@ -152,6 +148,18 @@ impl Story {
     }
 }
 
+/// What spreading must keep: the kind of each answer, and how often each property is violated. A lease that ran out
+/// between two spread steps would change one of them.
+fn outline(run: &Run) -> (Vec<Discriminant<EventKind>>, Vec<usize>) {
+    let answers = run.events.iter().filter(|event| event.line.is_some());
+    // Whether two workers believe that they hold the lock at one moment doesn't matter to any failure.
+    let about_harm = run.verdicts.iter().filter(|verdict| verdict.property.is_harm());
+    (
+        answers.map(|event| discriminant(&event.kind)).collect(),
+        about_harm.map(|verdict| verdict.violations.len()).collect(),
+    )
+}
+
 /// The time of each line. No two lines get closer than they were, so a lease that had expired still has.
 fn times(script: &Script, gap: Ms) -> Vec<Ms> {
     let mut times: Vec<Ms> = script.lines.iter().map(|line| line.at).collect();
@@ -179,6 +187,7 @@ fn text(script: &Script, gap: Ms) -> String {
     let mut text = script.header.join("\n") + "\n\n";
     for (line, at) in script.lines.iter().zip(&times) {
         let worker = &line.worker;
+        let at = spell_time(*at);
         let (start, expected) = match &line.kind {
             LineKind::Statement(statement, expected) => {
                 (format!("{at}\t{worker} {statement}"), expected.as_str())
@@ -187,7 +196,7 @@ fn text(script: &Script, gap: Ms) -> String {
                 (format!("#\t{worker} {statement}"), expected.as_str())
             }
             LineKind::Pause => {
-                (format!("{at}\t{worker} pause {}", pause_length(script, &times)), "")
+                (format!("{at}\t{worker} pause {}", spell_time(pause_length(script, &times))), "")
             }
             LineKind::Wake => continue,
         };

@@ -5,21 +5,22 @@
 
 use super::{
     decisions::Decisions,
-    plan::{Fault, LEASE_MAX, Plan, STEPS_MAX, TURNS_MAX},
+    plan::{Fault, Plan, STEPS_MAX, TURNS_MAX},
+    protocol::{Next, Thrown, Ticket},
     repeats::Repeats,
     request::{Call, Reply, Request, RequestId},
-    schedule::{Point, Schedule, Wake},
+    schedule::{Pace, Point, Schedule},
     services::Services,
     step::{Step, StepEvent, Trouble},
 };
-use crate::{facade::Lease, ids::ValueId, time::Ms};
+use crate::{ids::ValueId, time::Ms};
 use core::time::Duration;
 use std::{collections::VecDeque, sync::Arc};
 
 /// A pause lasts at least this long before another worker starts in it, or before it ends by itself.
-const PAUSE_MIN: Ms = Ms(1_000);
-/// How much longer a pause can last once all is quiet, for the paused worker's own timeouts to fire.
-const OVERTIME: Limit = Limit { time: Ms(10 * 60 * 1_000), turns: 500 };
+const PAUSE_MIN: Limit = Limit { time: Ms(1_000), turns: TURNS_MAX };
+/// The same for [`Pace::Late`].
+const LATE_PAUSE_MIN: Limit = Limit { time: Ms(60 * 60 * 1_000), turns: 300 };
 /// How long a run goes on after its last worker has ended.
 const WIND_DOWN: Limit = Limit { time: Ms(60 * 1_000), turns: 50 };
 /// A worker that has repeated itself this often in a row is taken to wait for another worker.
@@ -32,37 +33,6 @@ const SILENCE_MAX: Ms = Ms(4 * 60 * 60 * 1_000);
 struct Limit {
     time: Ms,
     turns: u32,
-}
-
-/// What a driver learns when it passes on a request.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Ticket {
-    /// The reply will come with this id.
-    pub id: RequestId,
-    /// The run's pause or fault hits this request, so a failure will ask where in the user's code it was sent.
-    pub is_hit: bool,
-}
-
-/// What a worker has thrown.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Thrown {
-    /// The error's message.
-    pub message: String,
-    /// The language itself has thrown it, as for a misspelt name. No rejection excuses that.
-    pub is_slip: bool,
-}
-
-/// What a driver does next.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Next {
-    /// Start the worker with this index.
-    Start(usize),
-    /// Deliver this reply.
-    Reply(RequestId, Reply),
-    /// Let time pass until the next timer fires, but not beyond this time.
-    Wait(Ms),
-    /// The run is over.
-    End,
 }
 
 /// Why a run was stopped before all of its workers had ended.
@@ -108,13 +78,12 @@ struct Sent {
 
 struct Pause {
     worker: usize,
-    since: Ms,
+    /// Until then, nothing waits for the end of the pause.
+    least: Limit,
     /// How many chances to wake the worker have passed.
     chances: u32,
     /// When the next of the worker's leases expires.
     expiry: Option<Ms>,
-    /// Once all is quiet: when the pause ends at the latest.
-    overtime: Option<Limit>,
 }
 
 /// One run of the workers.
@@ -141,6 +110,8 @@ pub struct Trial {
     pub(super) stop: Option<Stop>,
     /// The first worker that threw without an excuse, and its error.
     pub(super) thrown: Option<(usize, Thrown)>,
+    /// The first error that a timer's callback threw, and nobody caught.
+    pub(super) uncaught: Option<String>,
     /// An error that a worker had an excuse for.
     pub(super) excused: Option<String>,
 }
@@ -165,6 +136,7 @@ impl Trial {
             troubles: Vec::new(),
             stop: None,
             thrown: None,
+            uncaught: None,
             excused: None,
         }
     }
@@ -178,7 +150,7 @@ impl Trial {
         if sender.phase == Phase::Crashed {
             return Ticket { id, is_hit: false };
         }
-        if !has_valid_lease(&request.call) {
+        if !request.call.has_valid_lease() {
             self.stop.get_or_insert(Stop::InvalidLease { worker });
         }
 
@@ -218,6 +190,11 @@ impl Trial {
         true
     }
 
+    /// Records an error that nobody can catch, as from a timer's callback. It would end a real process.
+    pub fn note_uncaught(&mut self, error: String) {
+        self.uncaught.get_or_insert(error);
+    }
+
     /// Says what comes next. Call it only when every worker is blocked.
     pub fn next(&mut self, now: Duration) -> Next {
         self.set_time(now);
@@ -246,7 +223,7 @@ impl Trial {
                 return Next::Start(worker);
             } else if self.has_wound_down() {
                 return Next::End;
-            } else if self.is_pause_over() {
+            } else if self.pause.is_some() && self.is_quiet() {
                 self.wake();
             } else {
                 self.waits += 1;
@@ -347,7 +324,7 @@ impl Trial {
             .workers_from(start.first)
             .find(|worker| self.workers[*worker].phase == Phase::NotStarted)?;
         // A worker that starts right after the waking meets what the woken one has done, such as a wrong release.
-        (start.together || self.has_woken || self.is_quiet()).then_some(waiting)
+        (start.pace == Pace::Together || self.has_woken || self.is_quiet()).then_some(waiting)
     }
 
     /// When the next lease expires that nobody is going to renew or release.
@@ -362,8 +339,7 @@ impl Trial {
 
     /// Whether nothing else can happen until a worker starts or wakes.
     fn is_quiet(&self) -> bool {
-        let is_pause_new =
-            self.pause.as_ref().is_some_and(|pause| self.now < pause.since.plus(PAUSE_MIN));
+        let is_pause_new = self.pause.as_ref().is_some_and(|pause| !self.has_reached(pause.least));
         if is_pause_new || self.next_expiry().is_some() {
             return false;
         }
@@ -378,8 +354,7 @@ impl Trial {
         let arrivals = (0..self.workers.len()).filter_map(|worker| self.next_arrival(worker));
         let times = arrivals
             .chain(self.next_expiry())
-            .chain(self.pause.as_ref().map(|pause| pause.since.plus(PAUSE_MIN)))
-            .chain(self.pause.as_ref().and_then(|pause| Some(pause.overtime?.time)))
+            .chain(self.pause.as_ref().map(|pause| pause.least.time))
             .chain(self.wind_down.map(|end| end.time))
             .chain([self.last_news.plus(SILENCE_MAX)]);
         times.filter(|time| *time > self.now).min().unwrap_or(Ms::MAX)
@@ -440,13 +415,9 @@ impl Trial {
         }
         self.add_trouble(None, point, sent);
         self.add_step(point.worker, StepEvent::Paused);
-        self.pause = Some(Pause {
-            worker: point.worker,
-            since: self.now,
-            chances: 0,
-            expiry: None,
-            overtime: None,
-        });
+        let is_late = self.decisions.schedule.start.pace == Pace::Late;
+        let least = self.limit_after(if is_late { LATE_PAUSE_MIN } else { PAUSE_MIN });
+        self.pause = Some(Pause { worker: point.worker, least, chances: 0, expiry: None });
         true
     }
 
@@ -474,23 +445,9 @@ impl Trial {
     fn offer_to_wake(&mut self) {
         let Some(pause) = &mut self.pause else { return };
         pause.chances += 1;
-        if self.decisions.wakes(Wake::At(pause.chances)) {
+        if self.decisions.wakes_at(pause.chances) {
             self.wake();
         }
-    }
-
-    /// Whether the pause ends by itself now. Most runs end it as soon as all is quiet, which keeps their stories short.
-    fn is_pause_over(&mut self) -> bool {
-        let is_quiet = self.pause.is_some() && self.is_quiet();
-        let end = self.limit_after(OVERTIME);
-        let Some(pause) = self.pause.as_mut().filter(|_| is_quiet) else { return false };
-        if pause.overtime.is_none() {
-            self.decisions.wakes(Wake::Late);
-        }
-        let end = *pause.overtime.get_or_insert(end);
-
-        let has_ended = self.workers[pause.worker].phase == Phase::Ended;
-        self.decisions.schedule.wake.is_none() || has_ended || self.has_reached(end)
     }
 
     /// The paused worker may also wake when one of its leases has just expired, and nobody has taken the lock yet.
@@ -521,13 +478,4 @@ impl Trial {
     fn add_step(&mut self, worker: usize, event: StepEvent) {
         self.steps.push(Step { at: self.now, worker, event });
     }
-}
-
-fn has_valid_lease(call: &Call) -> bool {
-    let (Call::Acquire { lease: Some(length) } | Call::Renew { lease: Some(length), .. }) = *call
-    else {
-        return true;
-    };
-    let is_whole = length.subsec_nanos().is_multiple_of(1_000_000);
-    length == Lease::FOREVER || (is_whole && !length.is_zero() && length <= LEASE_MAX.into())
 }

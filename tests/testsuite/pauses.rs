@@ -7,7 +7,7 @@ use fencelab::{
         Call, Driver, Failure, FailureKind, Fault, Next, Pass, Plan, Reply, Request, RequestId,
         Search, Trial, WriteCall,
     },
-    timeline::ast::Harm,
+    timeline::ast::{Harm, Property},
     wording::Lang,
 };
 use proptest::{
@@ -385,6 +385,24 @@ fn a_failure_spreads_its_steps_out_and_says_what_it_rests_on() {
     let chinese =
         search(Plan { lang: Lang::Zh, ..plan }, &scripts, &names, 0).expect_err("the same");
     assert!(chinese.message.contains("暂停一次：A的write到达之前，停了12s。"), "{chinese}");
+}
+
+#[test]
+fn spreading_a_long_pause_out_lets_no_other_lease_expire() {
+    let (plan, scripts) = late_write(Policy::Any);
+    let plan = Plan { replay: Some("late 1, pause 1.3".to_owned()), ..plan };
+    let timeline = search(plan, &scripts, &PLAIN, 0)
+        .expect_err("A's write is late")
+        .timeline
+        .expect("a run has failed");
+    let run = fencelab::run(&fencelab::timeline::parse(&timeline).timeline);
+    let unleased =
+        run.verdicts.iter().find(|verdict| verdict.property == Property::NonHolderWriteAccepted);
+    assert_eq!(unleased.map(|verdict| verdict.violations.len()), Some(1), "{timeline}");
+    assert!(
+        timeline.contains("at least 2s apart") && timeline.contains("A pause 1h"),
+        "{timeline}"
+    );
 }
 
 #[test]

@@ -142,6 +142,7 @@ export interface TestFailure extends Error {
    * - `harm`: a run has harm that isn't allowed.
    * - `check`: your own check failed.
    * - `threw`: a worker threw, although nothing had gone wrong for it, or it threw a `TypeError` or a `ReferenceError`.
+   *   Any error from a timer's callback counts, too.
    * - `never-ends`: a worker never ends, or waits for real I/O.
    * - `nothing-at-risk`: no two workers met, so no run could have failed.
    * - `unrepeatable`: the same run sent other requests when it was repeated.

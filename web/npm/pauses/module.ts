@@ -50,6 +50,7 @@ export interface Trial {
   ): boolean;
   /** Returns false if the worker had crashed. */
   endWorker(worker: number, error: string | undefined, isSlip: boolean): boolean;
+  noteUncaught(error: string): void;
   next(now: number): Next;
   isComplete(): boolean;
   rows(): [row: string, value: number][];

@@ -38,6 +38,9 @@ export class Run implements Describer {
   }
 
   async drive(): Promise<void> {
+    this.#time.onUncaught = (error) => {
+      if (!this.#isOver) this.#trial.noteUncaught(messageOf(error));
+    };
     try {
       while (!this.#isOver) {
         await this.#time.settle();

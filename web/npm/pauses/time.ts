@@ -31,6 +31,9 @@ function countRealTimers(): number {
 }
 
 export class VirtualTime {
+  /** Takes what a timer's callback throws, or rejects with. */
+  onUncaught: (error: unknown) => void = () => {};
+
   readonly #fakeTimers: ReturnType<typeof withGlobal>;
   readonly #realNextTick = process.nextTick;
   readonly #realRandom = Math.random;
@@ -69,6 +72,8 @@ export class VirtualTime {
         shouldClearNativeTimers: true,
         toNotFake: ["queueMicrotask", "Intl"],
       });
+      this.#catchInCallbacks("setTimeout");
+      this.#catchInCallbacks("setInterval");
     }
     this.#runs += 1;
     // Output of the user's check may have left a tick for Node's streams.
@@ -81,6 +86,15 @@ export class VirtualTime {
     // Without a jump, the first numbers of a small seed are all close to 1.
     generator.jump();
     Math.random = () => uniformFloat64(generator);
+  }
+
+  /** Node would report such an error only after many runs, and nobody could tell which run it came from. */
+  #catchInCallbacks(name: "setTimeout" | "setInterval"): void {
+    const setTimer = this.#clock[name];
+    this.#clock[name] = (callback, ...rest) => {
+      const call = async (...inputs: unknown[]) => callback(...inputs);
+      return setTimer((...inputs: unknown[]) => void call(...inputs).catch(this.onUncaught), ...rest);
+    };
   }
 
   /** Puts the real timers back. */

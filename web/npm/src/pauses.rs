@@ -238,6 +238,11 @@ impl RawTrial {
         self.0.end_worker(worker, error.map(|message| Thrown { message, is_slip }))
     }
 
+    #[wasm_bindgen(js_name = noteUncaught)]
+    pub fn note_uncaught(&mut self, error: String) {
+        self.0.note_uncaught(error);
+    }
+
     pub fn next(&mut self, now: f64) -> Outcome {
         plain(&match self.0.next(duration(now)) {
             Next::Start(worker) => NextView::Start { worker: worker.try_into().unwrap_throw() },

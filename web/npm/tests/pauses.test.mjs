@@ -143,6 +143,42 @@ test("a pause can outlast a timeout that is longer than the lease", async () => 
   stop.abort();
 });
 
+test("a rival can start after a claim in a row has run out", async () => {
+  let emails;
+  const failure = await failureOf({
+    store: { policy: "version", rows: { claim: 0 } },
+    workers: ["A", "B"],
+    beforeRun: () => {
+      emails = 0;
+    },
+    async run({ store }) {
+      const read = await store.row("claim");
+      if (read.value > Date.now()) return;
+      if (!(await store.write({ row: "claim", value: Date.now() + 15 * 60_000, read })).accepted) return;
+      emails += 1;
+      await store.write({ row: "claim", value: Infinity, read: await store.row("claim") });
+    },
+    check: () => emails === 1,
+  });
+  assert.match(failure.message, /^One pause: A, for 1h/m);
+});
+
+test("an error from a heartbeat's callback fails the run in which it's thrown", async () => {
+  const failure = await failureOf(
+    workers(
+      async ({ locks }) => {
+        const lease = await locks.acquire({ lock: "L" });
+        if (!lease.granted) return;
+        const heartbeat = setInterval(async () => assert.ok((await locks.renew(lease)).renewed, "lost"), 3_000);
+        await sleep(4_000);
+        clearInterval(heartbeat);
+      },
+      { allow: ["acknowledged-write-lost"] },
+    ),
+  );
+  assert.match(failure.message, /^A timer's callback threw.*: lost\nOne pause/);
+});
+
 test("a crash can come between a write and what the worker does after it", async () => {
   let emails;
   const failure = await failureOf({
