@@ -136,8 +136,8 @@ const PASSING = {
   "two workers": fenced,
   "three workers": { ...fenced, workers: ["A", "B", "C"] },
   "two workers, with both faults": { ...fenced, faults: ["crash", "lost-reply"] },
-  "5 writes each": manyRequests(5),
-  "50 writes each": manyRequests(50),
+  "4 writes each": manyRequests(4),
+  "40 writes each": manyRequests(40),
   "250 writes each": manyRequests(250),
 };
 console.log("\n| passing test | runs | ms | µs for each request |\n|---|---|---|---|");
