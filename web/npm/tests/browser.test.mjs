@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { imported, launchBrowser, output, project, tool } from "./project.mjs";
-import { folderThatPanics, read, seed } from "./support.mjs";
+import { read, seed } from "./support.mjs";
 
 const { place } = project();
 
@@ -26,9 +26,7 @@ const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 const types = { ".js": "text/javascript", ".html": "text/html" };
 const server = createServer(({ url }, response) => {
   const path = url === "/" ? "/index.html" : url;
-  const file = path.startsWith("/panics/")
-    ? join(folderThatPanics, path.slice("/panics/".length))
-    : join(place, path);
+  const file = join(place, path);
   try {
     const body = readFileSync(file);
     const headers = { "content-type": types[extname(file)] };
@@ -147,8 +145,8 @@ test("the classes keep all 64 bits of a token there, and take no number for one"
 test("a panic is one call's error there, too", async () => {
   await tab.goto(`${home}/module.html`);
   const codes = await tab.evaluate(async (text) => {
-    const { FencedStore, run } = await import("/panics/index.js");
-    const { RawFencedStore } = await import("/panics/machines.js");
+    const { FencedStore, run } = await import("/node_modules/fencelab/index.js");
+    const { RawFencedStore } = await import("/node_modules/fencelab/machines.js");
     RawFencedStore.prototype.backup = () => new RawFencedStore("no such policy", [], []);
     const store = new FencedStore("any");
     const code = (call) => {
