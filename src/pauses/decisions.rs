@@ -49,7 +49,7 @@ impl Decisions {
         !earlier.any(|point| point.is_after)
     }
 
-    /// Whether the schedule goes this way here. If it has left this decision open, the other way is a branch.
+    /// Whether the schedule makes the decision that `branch` adds. If it doesn't, and `is_open`, `branch` is another run to try.
     fn decide(&mut self, branch: Schedule, is_open: bool) -> bool {
         if branch == self.schedule {
             self.left -= 1;

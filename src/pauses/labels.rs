@@ -12,7 +12,7 @@ const NAME_CHARS_MAX: usize = 48;
 const VALUE_CHARS_MAX: usize = 18;
 /// A longer title is cut.
 const TITLE_CHARS_MAX: usize = 120;
-/// How much of such a value the legend shows.
+/// How much of a long value the legend shows.
 const LEGEND_CHARS_MAX: usize = 200;
 
 /// Gives each thing of one kind its own label.
@@ -45,7 +45,7 @@ impl<Id: Ord> Labels<Id> {
         self.known.entry(id).or_insert_with(new_label).clone()
     }
 
-    /// A value or a key in quotes. `all` has the texts of all of the run's, by their ids.
+    /// A value or a key in quotes. `all` has the text of each one in the run, by its id.
     ///
     /// A long text is replaced by a field that none of the others has, or else by `prefix` and a number.
     pub(super) fn value(&mut self, id: Id, prefix: char, all: &BTreeMap<Id, String>) -> String {

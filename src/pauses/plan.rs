@@ -18,7 +18,7 @@ words! {
     #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
     pub enum Fault;
 
-    /// A worker stops for good before one of its requests. Its leases stay until they expire.
+    /// A worker stops for good at one of its requests. Its leases stay until they expire.
     Crash = "crash",
     /// The store applies a write, and its reply gets lost.
     LostReply = "lost-reply",

@@ -38,7 +38,7 @@ mod tests {
     #[test]
     fn a_backtrace_gives_the_lines_of_the_package_under_test() {
         let backtrace = "   0: fencelab::test::session::Connection::send::{{closure}}
-             at /home/me/fencelab/src/test/session.rs:90:30
+             at /fencelab/src/test/session.rs:90:30
    1: <worker::Fake as shop::Backend>::save::{{closure}}
              at ./tests/worker.rs:21:59
    2: shop::sell::{{closure}}

@@ -33,7 +33,7 @@ export interface TestOptions<Value = unknown, Result = unknown> {
 }
 
 /**
- * - `crash`: a worker stops for good before one of its requests.
+ * - `crash`: a worker stops for good at one of its requests.
  * - `lost-reply`: the store applies a write, and the call throws an error with the `code` `"no-reply"`.
  */
 export type Fault = "crash" | "lost-reply";

@@ -22,7 +22,7 @@ export class Run implements Describer {
   readonly #trial: Trial;
   readonly #time: VirtualTime;
   readonly #values = new Values();
-  /** By request, what takes its reply. */
+  /** The function that resolves each request's promise, by the request's id. */
   readonly #waiting: ((reply: Reply) => void)[] = [];
   readonly #stacks = new Map<number, Error>();
   readonly #results = new Map<string, unknown>();

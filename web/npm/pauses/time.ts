@@ -16,10 +16,10 @@ const RUNS_PER_TURN = 50;
 /** More calls of `process.nextTick` in a row are taken for an endless loop. */
 const TICKS_MAX = 100_000;
 
-/** Node's own mock timers replace this property. */
+/** Saved now, because Node's own mock timers replace `timers.setImmediate`. */
 const { setImmediate } = timers;
 
-function realTimer(): Error {
+function realTimerError(): Error {
   return badArgument("timers", {
     zh: "有个worker用了真实的定时器，测试控制不了：它的函数多半在测试开始前就存进了变量，比如promisify(setTimeout)。请改成用时再取：const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))",
     en: "a worker has set a real timer, which the test can't control. Its function was probably saved before the test began, as with promisify(setTimeout). Look it up at each call: const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))",
@@ -88,7 +88,7 @@ export class VirtualTime {
     Math.random = () => uniformFloat64(generator);
   }
 
-  /** Node would report such an error only after many runs, and nobody could tell which run it came from. */
+  /** Passes callbacks' errors to `onUncaught`. Node would report them only after many runs, without saying which. */
   #catchInCallbacks(name: "setTimeout" | "setInterval"): void {
     const setTimer = this.#clock[name];
     this.#clock[name] = (callback, ...rest) => {
@@ -118,7 +118,7 @@ export class VirtualTime {
   advance(until: number): void {
     if (this.#alarm?.at !== until) {
       // A real timer never fires in a run, so a worker's timeout would go untested.
-      if (countRealTimers() > this.#realTimers) throw realTimer();
+      if (countRealTimers() > this.#realTimers) throw realTimerError();
       if (this.#alarm) this.#clock.clearTimeout(this.#alarm.timer);
       this.#alarm = { timer: this.#clock.setTimeout(() => {}, until - this.now), at: until };
     }
