@@ -41,7 +41,8 @@ fn writes_after_a_read_agree_with_the_model() {
 #[test]
 fn its_zxids_grow_like_tokens_of_a_log() {
     let zookeeper = Server::start(&SETUP);
-    let [mut a, mut b] = [5_000, 60_000].map(|ms| Client::with_timeout(&zookeeper.port(), ms));
+    let mut a = Client::connect(&zookeeper.port());
+    let mut b = Client::with_timeout(&zookeeper.port(), 60_000);
     b.session.ask("create /report");
     let acquire = |client: &mut Client| {
         let answer = client.session.ask("create -e /report/lock");

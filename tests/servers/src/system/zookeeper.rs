@@ -5,6 +5,7 @@ use crate::{answer::Answer, server::Setup, session::Session};
 use fencelab::{
     ids::RowId,
     store::{Policy, WriteRequest},
+    time::Ms,
     token::Token,
 };
 use std::{collections::HashMap, process::Command};
@@ -20,6 +21,10 @@ pub const SETUP: Setup = Setup {
     crash: "KILL",
 };
 
+/// How long a session lasts after the server has last heard of it. The client has to connect within that time too, and
+/// on a busy machine, Java takes seconds to start.
+pub const SESSION: Ms = Ms(10_000);
+
 /// An open `zkCli.sh`, which is a session.
 pub struct Client {
     /// The client program.
@@ -29,11 +34,10 @@ pub struct Client {
 }
 
 impl Client {
-    /// Connects to the server on this port, with a session that ends a second after the server has
-    /// last heard of it.
+    /// Connects to the server on this port, with a [`SESSION`].
     #[must_use]
     pub fn connect(port: &str) -> Self {
-        Self::with_timeout(port, 1_000)
+        Self::with_timeout(port, SESSION.0)
     }
 
     /// Connects with another timeout, in milliseconds.
