@@ -27,7 +27,7 @@ impl Decisions {
     }
 
     pub(super) fn has_fault(&mut self, fault: Fault, point: Point, plan: &Plan) -> bool {
-        let is_asked_for = self.schedule.fault.is_none() && plan.faults.contains(&fault);
+        let is_asked_for = self.schedule.fault.is_none() && plan.tries(fault);
         // Late starts are about the length of a pause, and their many timers make each run slow.
         let is_late = self.schedule.start.pace == Pace::Late;
         let is_open = is_asked_for && !is_late && self.is_worth_trying(point, plan);

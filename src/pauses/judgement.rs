@@ -86,7 +86,8 @@ impl Judgement<'_> {
 
     fn thrown(&self) -> Option<Complaint<'_>> {
         let Some((worker, thrown)) = &self.trial.thrown else {
-            return self.trial.uncaught.as_deref().map(Complaint::Uncaught);
+            let uncaught = self.trial.uncaught.as_deref().map(Complaint::Uncaught);
+            return uncaught.or(self.trial.task_panic.as_deref().map(Complaint::TaskPanicked));
         };
         let (worker, error) = (&self.plan.workers[*worker], &thrown.message);
         Some(if thrown.is_slip {

@@ -42,3 +42,9 @@ pub struct Plan {
     /// The language of the result.
     pub lang: Lang,
 }
+
+impl Plan {
+    pub(super) fn tries(&self, fault: Fault) -> bool {
+        self.faults.contains(&fault)
+    }
+}

@@ -103,6 +103,7 @@ pub(super) enum Complaint<'c> {
     Threw { worker: &'c str, error: &'c str },
     Slip { worker: &'c str, error: &'c str },
     Uncaught(&'c str),
+    TaskPanicked(&'c str),
     KeepsSending(&'c str),
     Stuck(&'c str),
     Blocked,
@@ -125,7 +126,9 @@ impl Complaint<'_> {
             | Self::UnreachedReplay
             | Self::InvalidLease(_) => FailureKind::BadSetup,
             Self::Check(_) => FailureKind::Check,
-            Self::Threw { .. } | Self::Slip { .. } | Self::Uncaught(_) => FailureKind::Threw,
+            Self::Threw { .. } | Self::Slip { .. } | Self::Uncaught(_) | Self::TaskPanicked(_) => {
+                FailureKind::Threw
+            }
             Self::KeepsSending(_) | Self::Stuck(_) | Self::Blocked => FailureKind::NeverEnds,
             Self::Unrepeatable { .. } => FailureKind::Unrepeatable,
             Self::NeverMet | Self::MetOnlyOnLock | Self::NothingWritten => {
@@ -172,6 +175,9 @@ impl Complaint<'_> {
             Self::Uncaught(error) => say!(lang,
                 zh: "定时器的回调抛出了错误，没有人捕获，真实的进程会因此退出：{error}",
                 en: "A timer's callback threw, and nothing caught it, which would end a real process: {error}"),
+            Self::TaskPanicked(error) => say!(lang,
+                zh: "没有worker被暂停或被拒绝，却有个后台任务panic了：{error}",
+                en: "A spawned task panicked, although no worker was paused or refused anything: {error}"),
             Self::KeepsSending(worker) => {
                 let (steps, requests) = (grouped(STEPS_MAX as u64), grouped(TURNS_MAX.into()));
                 say!(lang,
@@ -313,29 +319,19 @@ pub(super) fn passed(plan: &Plan, runs: u32, excused: &Excused) -> String {
     }
 
     let (runs, workers) = (grouped(runs.into()), plan.workers.len());
-    let (tried, untried): (Vec<Fault>, Vec<Fault>) =
-        Fault::ALL.into_iter().partition(|fault| plan.faults.contains(fault));
-    let tried = match tried[..] {
-        [] => "",
-        [Fault::Crash] => pick!(lang, zh: "、一次崩溃", en: " and one crash"),
-        [Fault::LostReply] => pick!(lang, zh: "、一次应答丢失", en: " and one lost reply"),
-        _ => pick!(lang, zh: "、一次崩溃或应答丢失", en: " and one crash or lost reply"),
-    };
-    let untried = match untried[..] {
-        [] => pick!(lang, zh: "两次故障", en: "two faults"),
-        [Fault::Crash] => pick!(lang, zh: "两次应答丢失、崩溃", en: "two lost replies, crashes"),
-        [Fault::LostReply] => {
-            pick!(lang, zh: "两次崩溃、应答丢失", en: "two crashes, lost replies")
+    let tried = match (plan.tries(Fault::Crash), plan.tries(Fault::LostReply)) {
+        (false, false) => "",
+        (true, false) => pick!(lang, zh: "、一次崩溃", en: " and one crash"),
+        (false, true) => pick!(lang, zh: "、一次应答丢失", en: " and one lost reply"),
+        (true, true) => {
+            pick!(lang, zh: "、一次崩溃或应答丢失", en: " and one crash or lost reply")
         }
-        _ => pick!(lang, zh: "崩溃、应答丢失", en: "crashes, lost replies"),
     };
     let mut lines = vec![
         say!(lang,
             zh: "{workers}个worker的{runs}次运行都没有出错，每次最多有一次长暂停{tried}。",
             en: "Held in {runs} runs of {workers} workers, each with at most one long pause{tried}."),
-        say!(lang,
-            zh: "没有试：两次暂停、{untried}、在第三遍及以后的轮询或续期处暂停、锁服务或存储的故障，以及你真正的数据库。",
-            en: "Not tried: two pauses, {untried}, a pause at a third or later poll or heartbeat, faults of the lock service or the store, and your real database."),
+        not_tried(plan),
     ];
     if let Some(error) = &excused.first_error {
         let runs = grouped(excused.runs.into());
@@ -346,8 +342,8 @@ pub(super) fn passed(plan: &Plan, runs: u32, excused: &Excused) -> String {
     }
     if !plan.has_check {
         lines.push(say!(lang,
-            zh: "只判定了写入丢失、同一个幂等键生效两次，以及持有者被拒绝。重试多扣一次、返回值不对这类问题，要靠你自己的检查。",
-            en: "Only lost writes, keys that were applied twice and rejected lock holders were judged. A wrong total or a wrong result takes a check of your own."));
+            zh: "只判定了写入丢失、同一个幂等键生效两次，以及持有者被拒绝，并假定写入的值是根据最近一次读取算的。重试多扣一次、用了更早读到的值、返回值不对这类问题，要靠你自己的检查。",
+            en: "Only lost writes, keys that were applied twice and rejected lock holders were judged, and each write was taken to come from its worker's latest read. A wrong total, a value from an older read or a wrong result takes a check of your own."));
     }
     if !plan.allowed.is_empty() {
         let allowed =
@@ -355,4 +351,36 @@ pub(super) fn passed(plan: &Plan, runs: u32, excused: &Excused) -> String {
         lines.push(say!(lang, zh: "已允许：{allowed}。", en: "Allowed: {allowed}."));
     }
     lines.join("\n")
+}
+
+fn not_tried(plan: &Plan) -> String {
+    let lang = plan.lang;
+    let faults = match (plan.tries(Fault::Crash), plan.tries(Fault::LostReply)) {
+        (false, false) => pick!(lang, zh: "崩溃和应答丢失", en: "crashes and lost replies"),
+        (true, false) => pick!(lang, zh: "应答丢失、两次崩溃", en: "lost replies, and two crashes"),
+        (false, true) => {
+            pick!(lang, zh: "崩溃、两次应答丢失", en: "crashes, and two lost replies")
+        }
+        (true, true) => pick!(lang, zh: "两次故障", en: "two faults"),
+    };
+
+    let mut items = vec![
+        pick!(lang,
+            zh: "两次暂停，或者在第三遍及以后的轮询、续期处暂停",
+            en: "two pauses, or a pause at a third or later poll or heartbeat"),
+        pick!(lang,
+            zh: "租约过期之后仍不醒来、超过1小时（或约100次续期）的暂停",
+            en: "a pause that outlasts both its leases and an hour, or about 100 heartbeats"),
+        faults,
+    ];
+    if !plan.faults.is_empty() {
+        items.push(pick!(lang,
+            zh: "故障加上长达1小时的暂停，或者加上请求刚成功时的暂停",
+            en: "a fault together with an hour-long pause, or with a pause right after a request"));
+    }
+    items.push(pick!(lang,
+        zh: "锁服务或存储的故障，以及你真正的数据库",
+        en: "faults of the lock service or the store, and your real database"));
+    let list = items.join("\n- ");
+    say!(lang, zh: "没有试：\n- {list}", en: "Not tried:\n- {list}")
 }

@@ -112,6 +112,8 @@ pub struct Trial {
     pub(super) thrown: Option<(usize, Thrown)>,
     /// The first error that a timer's callback threw, and nobody caught.
     pub(super) uncaught: Option<String>,
+    /// The first panic of a spawned task, while no worker had an excuse.
+    pub(super) task_panic: Option<String>,
     /// An error that a worker had an excuse for.
     pub(super) excused: Option<String>,
 }
@@ -137,6 +139,7 @@ impl Trial {
             stop: None,
             thrown: None,
             uncaught: None,
+            task_panic: None,
             excused: None,
         }
     }
@@ -193,6 +196,15 @@ impl Trial {
     /// Records an error that nobody can catch, as from a timer's callback. It would end a real process.
     pub fn note_uncaught(&mut self, error: String) {
         self.uncaught.get_or_insert(error);
+    }
+
+    /// Records the panic of a spawned task. Nothing tells whose task it is, so any worker's excuse counts.
+    pub fn note_task_panic(&mut self, error: String) {
+        if self.workers.iter().any(|worker| worker.has_excuse) {
+            self.excused = Some(error);
+        } else {
+            self.task_panic.get_or_insert(error);
+        }
     }
 
     /// Says what comes next. Call it only when every worker is blocked.

@@ -5,6 +5,7 @@
 
 use super::{
     clients::Worker,
+    panics::{self, panic_message},
     place::Place,
     session::{Connection, Session, SharedSession, Values, lock},
 };
@@ -14,7 +15,6 @@ use crate::{
 };
 use core::time::Duration;
 use std::{
-    any::Any,
     collections::BTreeMap,
     mem::take,
     pin::Pin,
@@ -111,6 +111,7 @@ pub(super) fn run_trial<V: Send + 'static, T: Send + 'static>(
 
 impl<V: Send + 'static, T: 'static> Run<V, T> {
     fn drive(self: Arc<Self>) {
+        panics::record_on_this_thread();
         let (sender, mut receiver) = unbounded_channel();
         let session = Arc::clone(&self.session);
         let latest_wait = Mutex::new(None);
@@ -163,6 +164,9 @@ impl<V: Send + 'static, T: 'static> Run<V, T> {
             Err(error) => Err(panic_message(&*error.into_panic())),
         };
 
+        if let Err(message) = &result {
+            panics::forget(message);
+        }
         let error = result
             .as_ref()
             .err()
@@ -177,10 +181,4 @@ impl<V: Send + 'static, T: 'static> Run<V, T> {
             Err(message) => drop(outcomes.panics.insert(name, message)),
         }
     }
-}
-
-pub(super) fn panic_message(panic: &(dyn Any + Send)) -> String {
-    let fixed = panic.downcast_ref::<&str>().copied();
-    let formatted = panic.downcast_ref::<String>().map(String::as_str);
-    fixed.or(formatted).unwrap_or("a panic without a message").to_owned()
 }

@@ -18,6 +18,7 @@
 
 mod clients;
 mod driver;
+mod panics;
 mod place;
 mod session;
 
@@ -30,10 +31,11 @@ pub use clients::{LockClient, StoreClient, Worker, WriteError};
 use crate::{
     facade::Store,
     ids::ValueId,
-    lang::Lang,
+    lang::{Lang, pick},
     pauses::{Driver, Plan, RequestId, Search},
 };
-use driver::{Outcomes, WorkerFn, panic_message, run_trial};
+use driver::{Outcomes, WorkerFn, run_trial};
+use panics::panic_message;
 use place::Place;
 use session::Values;
 use std::{
@@ -169,7 +171,12 @@ where
             let driver = RustDriver { values: &ended.values, places: &ended.places };
             search.judge(&ended.trial, check_error.as_deref(), &driver)?;
         }
-        search.finish()
+
+        let mut pass = search.finish()?;
+        pass.message += pick!(self.plan.lang,
+            zh: "\n这里假定你的代码只用tokio的时钟。std的Instant和SystemTime感觉不到任何暂停。",
+            en: "\nThis assumes that your code uses only tokio's clock. No pause shows on std's Instant or SystemTime.");
+        Ok(pass)
     }
 }
 

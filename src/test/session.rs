@@ -1,6 +1,6 @@
 //! What the clients of one run share with its driver.
 
-use super::place::Place;
+use super::{panics, place::Place};
 use crate::{
     facade::{RecordedWrite, Store, StoreBackup, StoredRow},
     ids::ValueId,
@@ -84,6 +84,9 @@ impl Session {
 
     pub(super) fn next(&mut self) -> Next {
         self.turns += 1;
+        for message in panics::take_recorded() {
+            self.trial.note_task_panic(message);
+        }
         let now = self.start().elapsed();
         self.trial.next(now)
     }

@@ -477,3 +477,23 @@ fn a_test_stops_at_its_limit_and_proves_nothing() {
     }
     assert_eq!(search.finish().map_err(|failure| failure.kind), Err(FailureKind::Stopped));
 }
+
+#[test]
+fn a_pass_lists_what_was_not_tried_and_what_it_assumes() {
+    let (plan, scripts) = late_write(Policy::Any);
+    let plan = Plan { allowed: Harm::ALL.to_vec(), ..plan };
+    let message = |faults: &[Fault]| {
+        let plan = Plan { faults: faults.to_vec(), ..plan.clone() };
+        search(plan, &scripts, &PLAIN, 0).expect("all harm is allowed").message
+    };
+
+    let plain = message(&[]);
+    for words in ["two pauses", "and an hour", "crashes and lost replies", "latest read"] {
+        assert!(plain.contains(words), "{words}: {plain}");
+    }
+    assert!(!plain.contains("a fault together with"), "{plain}");
+    let with_crash = message(&[Fault::Crash]);
+    for words in ["lost replies, and two crashes", "a fault together with an hour-long pause"] {
+        assert!(with_crash.contains(words), "{words}: {with_crash}");
+    }
+}

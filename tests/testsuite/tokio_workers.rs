@@ -121,6 +121,27 @@ async fn a_worker_may_panic_after_a_rejection_but_not_without_one() {
 }
 
 #[test]
+fn a_spawned_task_may_panic_after_a_refusal_but_not_without_one() {
+    let with_task = |is_buggy: bool| {
+        test(move |worker: Worker<u32>| async move {
+            tokio::spawn(async move { assert!(!is_buggy, "a slip") });
+            let lease = wait_for_lock(&worker.locks).await;
+            let (locks, renewed) = (worker.locks.clone(), lease.clone());
+            tokio::spawn(async move { locks.renew(&renewed).await.expect("it's still held") });
+            worker.store.write_with_key("visits", 1, lease.token, &worker.name).await.ok();
+            sleep(SECOND).await;
+            worker.locks.release(&lease).await.ok();
+        })
+    };
+
+    let pass = with_task(false).expect("a renewal fails only after a pause");
+    assert!(pass.message.contains("such as: it's still held"), "{pass}");
+    assert!(pass.message.ends_with("std's Instant or SystemTime."), "{pass}");
+    let failure = with_task(true).expect_err("nobody awaits the task that panics");
+    assert!(failure.kind == FailureKind::Threw && failure.message.contains("a slip"), "{failure}");
+}
+
+#[test]
 fn a_worker_that_never_ends_is_told_so() {
     let waits = test(async |_| std::future::pending().await).expect_err("it waits for ever");
     assert!(waits.message.starts_with("A never ends"), "{waits}");

@@ -21,7 +21,7 @@ export class Run implements Describer {
   readonly #options: Options;
   readonly #trial: Trial;
   readonly #time: VirtualTime;
-  readonly #values = new Values();
+  readonly #values: Values;
   /** The function that resolves each request's promise, by the request's id. */
   readonly #waiting: ((reply: Reply) => void)[] = [];
   readonly #stacks = new Map<number, Error>();
@@ -34,7 +34,7 @@ export class Run implements Describer {
     this.#options = options;
     this.#trial = trial;
     this.#time = time;
-    for (const [, value] of options.store.rows) this.#values.id(value);
+    this.#values = new Values(options.store.rows);
   }
 
   async drive(): Promise<void> {

@@ -20,7 +20,7 @@ function errorOf({ message, ...details }: Failure, cause?: unknown): Error {
 }
 
 function start({ workers, store, faults, allow, check, replay, lang }: Options): Search {
-  const values = new Values();
+  const values = new Values(store.rows);
   const rows = store.rows.map(([row]) => row);
   const ids = Uint32Array.from(store.rows, ([, value]) => values.id(value));
   const search = guarded(startSearch)(

@@ -16,6 +16,11 @@ export class Values {
   readonly #values: unknown[] = [];
   readonly #ids = new Map<string, number>();
 
+  /** Every run begins with the same first values, so that their ids are those which the search was started with. */
+  constructor(firstRows: readonly (readonly [row: string, value: unknown])[]) {
+    for (const [, value] of firstRows) this.id(value);
+  }
+
   /** `value` has to be a copy that nobody changes. */
   id(value: unknown): number {
     const text = typeof value === "object" ? inspect(value, WHOLE) : `${typeof value} ${String(value)}`;
