@@ -10,6 +10,8 @@ use crate::{
     },
 };
 
+const SCENE_WORDS: [&str; 4] = ["lock", "store", "client", "step"];
+
 /// Inserts a statement that starts at this time. Its line goes below all lines that have started by
 /// then, and below those whose time counts from them. No other line starts earlier or later than
 /// before, unless the new statement itself causes that.
@@ -36,6 +38,11 @@ pub fn insert(parsed: &Parsed, run: &Run, statement: &str, at: Ms) -> Edit {
 #[must_use]
 pub fn delete(parsed: &Parsed, line: u32) -> Option<Edit> {
     parsed.timeline.lines.iter().find(|it| it.number == line)?;
+    Some(delete_line(parsed, line))
+}
+
+/// Deletes any line.
+pub(super) fn delete_line(parsed: &Parsed, line: u32) -> Edit {
     let mut span = parsed.whole_line(line);
     if !ends_line(span.of(parsed.text())) {
         // For the last line, delete the line break before it instead.
@@ -43,7 +50,24 @@ pub fn delete(parsed: &Parsed, line: u32) -> Option<Edit> {
         let kept = above.strip_suffix("\r\n").or(above.strip_suffix(is_newline));
         span.start = Span::new(0, kept.unwrap_or(above).len()).end;
     }
-    Some(Edit { span, text: String::new() })
+    Edit { span, text: String::new() }
+}
+
+/// Inserts a line below the last statement.
+pub(super) fn below_statements(parsed: &Parsed, line: &str) -> Edit {
+    match parsed.timeline.lines.last() {
+        Some(last) => below(parsed, last.number, line),
+        None => first_of_all(parsed, line),
+    }
+}
+
+/// Inserts lines below the lock, store and client lines.
+pub(super) fn below_scene(parsed: &Parsed, lines: &[String]) -> Edit {
+    let lines = lines.join(line_end(parsed));
+    match last_line_with(parsed, &SCENE_WORDS) {
+        Some(scene) => below(parsed, scene, &lines),
+        None => before(parsed, 0, &lines),
+    }
 }
 
 /// Duplicates the statement on this line (from 0), to start `after` later, without its expectations
@@ -75,7 +99,7 @@ fn labelled(label: &str, column: usize, statement: &str) -> String {
 
 /// The first statement of a text: below the lock, store and client lines, with a gap.
 fn first_of_all(parsed: &Parsed, line: &str) -> Edit {
-    let scene = last_line_with(parsed, &["lock", "store", "client", "step"]);
+    let scene = last_line_with(parsed, &SCENE_WORDS);
     let Some(scene) = scene else {
         // The text may consist of `expect` lines only.
         let last = parsed.line_of(u32::MAX);

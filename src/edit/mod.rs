@@ -6,7 +6,6 @@ pub mod flip;
 mod insert;
 pub mod options;
 pub mod reschedule;
-pub mod suggestion;
 pub mod taps;
 pub mod track;
 

@@ -19,7 +19,7 @@ use crate::{
     sim::{Spans, Trace, simulate},
     time::Ms,
     timeline::{
-        ast::{Span, Spanned, Timeline, When, settle_crashes},
+        ast::{Span, Spanned, Timeline, When, settle_lengths},
         grammar::{Parsed, parse_as_typed},
         words::Edit,
     },
@@ -153,6 +153,6 @@ fn simulate_at(timeline: &mut Timeline, starts: &[Ms]) -> Trace {
             line.when = When::At(Spanned { value: *start, span: Span::default() });
         }
     }
-    settle_crashes(timeline);
+    settle_lengths(timeline);
     simulate(timeline)
 }

@@ -1,45 +1,63 @@
-//! Tells a story by tapping: each tap becomes a line of the timeline, one second after the last.
+//! Tells a story by tapping: each tap edits the timeline's text, and a step comes one second after the last.
 //!
-//! A pause that a tap starts has no end yet, but its line needs a length. So it always ends a second from now, and each
-//! later tap makes it longer, until "Wake".
+//! The text is the whole story. A pause or a crash has no length until its worker is back, and `now 12s` says how far
+//! time has gone.
 
+mod offers;
+mod past;
 mod position;
 mod start_over;
 mod statements;
+mod workers;
+mod writes;
 
 pub use position::Position;
-pub use start_over::{without_expects, without_steps};
+pub use start_over::{only_scene, without_expects, without_steps};
 
-use super::{insert, suggestion::Scene};
+use super::{
+    drag::{HandleKind, handles},
+    insert,
+    reschedule::Rescheduler,
+};
 use crate::{
     Run,
     ids::{ClientId, LockId, RowId, StoreId},
-    sim::{Event, EventKind, Moment, Place},
+    sim::{Event, EventKind, Moment},
     time::Ms,
     timeline::{
-        ast::{Action, ClientSpec, Statement, Timeline},
-        editor::set_time,
+        ast::{Action, ClientFault, LockFault, Span, Statement, StoreFault, Timeline},
+        editor::{append_to_line, set_time},
         grammar::Parsed,
-        words::{Edit, spell_name},
+        words::{Edit, spells},
     },
 };
+use position::{last_start, with_now};
 use std::{borrow::Cow, cmp::Reverse};
 
-/// How long a tap takes.
+/// How long a step takes.
 const STEP: Ms = Ms(1_000);
-
-/// A story needs two workers to go wrong.
-const WORKERS_MIN: usize = 2;
 
 /// What a reader taps.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Tap {
     /// A button of the worker with this name. An id wouldn't do, since the text may not have that worker yet.
     Worker(String, WorkerAction),
+    /// A fault of a lock.
+    Lock(LockId, LockFault),
+    /// A fault of a store.
+    Store(StoreId, StoreFault),
     /// One second passes.
     Wait,
     /// Time passes until the next lease expires.
     UntilExpiry,
+    /// Another worker joins the story.
+    AddWorker,
+    /// A worker leaves the story, and so do its steps.
+    RemoveWorker(String),
+    /// A lock's leases get this length. The steps that waited for one move along.
+    Lease(LockId, Ms),
+    /// Another setting changes, and the same steps run again.
+    Setting(Edit),
 }
 
 /// What a worker's button does.
@@ -47,16 +65,38 @@ pub enum Tap {
 pub enum WorkerAction {
     /// Asks for the lock.
     Acquire(LockId),
+    /// Renews its lease.
+    Renew(LockId),
+    /// Releases the lock.
+    Release(LockId),
     /// Reads the row.
     Read(StoreId, RowId),
+    /// Shows the row its token.
+    Raise(StoreId, RowId),
     /// Writes [`Taps::value`] to the row.
     Write(StoreId, RowId),
+    /// Sends that write on a way that takes longer than a lease.
+    WriteSlowly(StoreId, RowId),
+    /// Checks its lock, and sends that write a moment later.
+    CheckThenWrite(StoreId, RowId),
+    /// Sends its last write again.
+    Retry,
+    /// Does a job.
+    Work,
     /// Pauses the worker until [`Self::Wake`].
     Pause,
     /// Ends the worker's pause.
     Wake,
-    /// Releases the lock.
-    Release(LockId),
+    /// Crashes the worker until [`Self::Restart`].
+    Crash,
+    /// Starts a crashed worker again.
+    Restart,
+    /// Cuts the worker off from every lock and store, until [`Self::Heal`].
+    Partition,
+    /// Ends that partition.
+    Heal,
+    /// Sets the worker's clock back.
+    SetClockBack,
 }
 
 /// The story after a tap.
@@ -64,8 +104,8 @@ pub enum WorkerAction {
 pub struct Tapped {
     /// The timeline's text.
     pub text: String,
-    /// The time that the tap has led to.
-    pub at: Ms,
+    /// The time that the tap has led to, if some line starts later. Otherwise, the text tells: see [`Position::of`].
+    pub midway: Option<Ms>,
 }
 
 /// The taps that are possible at one position of a run.
@@ -89,14 +129,15 @@ impl<'a> Taps<'a> {
         position: Position,
         earlier_story: Option<&'a Timeline>,
     ) -> Self {
+        let earlier_story =
+            earlier_story.filter(|earlier| has_same_machines(earlier, &parsed.timeline));
         Self {
             parsed,
             run,
             position,
-            timeline: with_enough_workers(&parsed.timeline),
+            timeline: workers::with_enough(&parsed.timeline, earlier_story),
             moment: Moment::after(position.past(run)),
-            earlier_story: earlier_story
-                .filter(|earlier| has_same_machines(earlier, &parsed.timeline)),
+            earlier_story,
         }
     }
 
@@ -112,46 +153,26 @@ impl<'a> Taps<'a> {
         &self.timeline.cast.clients
     }
 
-    /// Whether the tap would do anything.
-    #[must_use]
-    pub fn allows(&self, tap: &Tap) -> bool {
-        // A pause has to end after the tap, and no time is later than the maximum.
-        if self.time_of(tap).is_none_or(|at| at.plus(STEP) >= Ms::MAX) {
-            return false;
-        }
-        let Tap::Worker(name, action) = tap else { return true };
-        let Some(worker) = self.worker(name) else { return false };
-
-        let is_paused = self.moment.paused_until(worker).is_some();
-        let is_running = !is_paused && self.moment.crashed_until(worker).is_none();
-        match *action {
-            WorkerAction::Wake => is_paused,
-            WorkerAction::Acquire(_) | WorkerAction::Read(..) | WorkerAction::Pause => is_running,
-            WorkerAction::Write(store, row) => is_running && self.may_write(worker, store, row),
-            WorkerAction::Release(lock) => is_running && self.moment.belief(worker, lock).is_some(),
-        }
-    }
-
     /// The story after this tap. `None` if it isn't [allowed](Self::allows).
     #[must_use]
     pub fn apply(&self, tap: &Tap) -> Option<Tapped> {
         let at = self.time_of(tap).filter(|_| self.allows(tap))?;
-        let woken = match tap {
-            Tap::Worker(name, WorkerAction::Wake) => self.worker(name),
-            _ => None,
+        let midway = Some(at).filter(|at| *at < last_start(self.run));
+        let text = self.parsed.text();
+        let text = match tap {
+            Tap::Lease(lock, length) => self.with_lease(*lock, *length),
+            Tap::Setting(edit) => edit.apply(text),
+            Tap::AddWorker => self.add_worker()?.apply(text),
+            Tap::RemoveWorker(name) => self.without_worker(name)?,
+            Tap::Worker(..) | Tap::Lock(..) | Tap::Store(..) | Tap::Wait | Tap::UntilExpiry => {
+                let line =
+                    self.statement(tap).map(|words| insert(self.parsed, self.run, &words, at));
+                let text =
+                    apply_all(text, line.into_iter().chain(self.end_absence(tap, at)).collect());
+                if midway.is_some() { text } else { with_now(&text, at) }
+            }
         };
-
-        let mut edits = self.pause_edits(at, woken);
-        if let Some(statement) = self.statement(tap, at) {
-            edits.push(insert(self.parsed, self.run, &statement, at));
-        }
-        // From the end of the text backward, so that no edit moves the span of the next.
-        edits.sort_by_key(|edit| Reverse(edit.span.start));
-        let mut text = self.parsed.text().to_owned();
-        for edit in edits {
-            text = edit.apply(&text);
-        }
-        Some(Tapped { text, at })
+        Some(Tapped { text, midway })
     }
 
     fn worker(&self, name: &str) -> Option<ClientId> {
@@ -159,12 +180,18 @@ impl<'a> Taps<'a> {
         workers.find(|(_, own)| *own == name).map(|(worker, _)| worker)
     }
 
+    fn past(&self) -> &'a [Event] {
+        self.position.past(self.run)
+    }
+
     fn time_of(&self, tap: &Tap) -> Option<Ms> {
-        let is_first = self.timeline.lines.is_empty() && self.position.at == Ms::ZERO;
+        let now = self.position.at;
+        let is_first = self.timeline.lines.is_empty() && now == Ms::ZERO;
         match tap {
-            Tap::Worker(..) if is_first => Some(Ms::ZERO),
-            Tap::Worker(..) | Tap::Wait => Some(self.position.at.plus(STEP)),
+            Tap::Worker(..) | Tap::Lock(..) | Tap::Store(..) if is_first => Some(now),
+            Tap::Worker(..) | Tap::Lock(..) | Tap::Store(..) | Tap::Wait => Some(now.plus(STEP)),
             Tap::UntilExpiry => self.next_expiry().map(|event| event.at),
+            Tap::AddWorker | Tap::RemoveWorker(_) | Tap::Lease(..) | Tap::Setting(_) => Some(now),
         }
     }
 
@@ -177,80 +204,50 @@ impl<'a> Taps<'a> {
         })
     }
 
-    /// The line that a tap adds. Time passes without one.
-    fn statement(&self, tap: &Tap, at: Ms) -> Option<String> {
-        let (name, action) = match tap {
-            Tap::Worker(name, action) => (name, *action),
-            Tap::Wait => return None,
-            Tap::UntilExpiry => {
-                let is_expiry = |kind: &EventKind| matches!(kind, EventKind::LeaseExpired { .. });
-                return self.may_wait_for(is_expiry).then(|| "lease expires".to_owned());
-            }
+    /// If the tap wakes or restarts a worker: gives its pause or its crash the length that it has had.
+    fn end_absence(&self, tap: &Tap, at: Ms) -> Option<Edit> {
+        let Tap::Worker(name, WorkerAction::Wake | WorkerAction::Restart) = tap else {
+            return None;
         };
         let worker = self.worker(name)?;
-        let scene = self.scene();
-        let words = match action {
-            WorkerAction::Acquire(lock) => scene.with_lock("acquire", " ", lock),
-            WorkerAction::Release(lock) => scene.with_lock("release", " ", lock),
-            WorkerAction::Read(store, row) => scene.read(store, row),
-            WorkerAction::Write(store, row) => self.write(worker, store, row),
-            WorkerAction::Pause => {
-                let until = at.max(self.last_start()).plus(STEP);
-                format!("pause {}", until.minus(at))
+        let began = self.past().iter().rfind(|event| {
+            matches!(event.kind, EventKind::Paused { client, .. } | EventKind::Crashed { client, .. } if client == worker)
+        })?;
+        let line = self.timeline.lines.iter().find(|line| Some(line.number) == began.line)?;
+        let (written, keeps_token) = match line.statement {
+            Statement::Do(_, Action::Pause(length)) => (length.span, false),
+            Statement::ClientFault(_, ClientFault::Crash { length, keeps_token }) => {
+                (length.span, keeps_token)
             }
-            WorkerAction::Wake => {
-                let resumed = EventKind::Resumed { client: worker };
-                self.may_wait_for(|kind| *kind == resumed).then(|| "resumes".to_owned())?
-            }
+            _ => return None,
         };
-        Some(format!("{} {words}", spell_name(name)))
-    }
 
-    /// Whether a new line such as `lease expires` would mean the next such event. It takes the first one that has no line.
-    fn may_wait_for(&self, is_meant: impl Fn(&EventKind) -> bool) -> bool {
-        let mut past = self.position.past(self.run).iter();
-        let all_have_lines = past.all(|event| event.line.is_some() || !is_meant(&event.kind));
-        all_have_lines && self.position.at >= self.last_start()
-    }
-
-    /// Ends the pause of the `woken` worker at this time, and makes the pauses without an end outlast it.
-    fn pause_edits(&self, at: Ms, woken: Option<ClientId>) -> Vec<Edit> {
-        let mut edits = Vec::new();
-        for worker in (0..).map(ClientId).take(self.workers().len()) {
-            let Some(until) = self.moment.paused_until(worker) else { continue };
-            if woken == Some(worker) {
-                edits.extend(self.pause_edit(worker, at));
-            } else if until <= at && self.is_open_pause(worker, until) {
-                edits.extend(self.pause_edit(worker, at.plus(STEP)));
-            }
+        let text = self.parsed.text();
+        let length = at.minus(began.at);
+        if written != Span::default() {
+            return Some(set_time(text, written, length));
         }
-        edits
+        if !keeps_token {
+            let span = Span { start: line.span.end, ..line.span };
+            return Some(Edit { span, text: format!(" {length}") });
+        }
+        let mut spans = self.parsed.pieces.iter().map(|piece| piece.span);
+        let keeps =
+            spans.rfind(|span| span.end <= line.span.end && spells(span.of(text), "keeps"))?;
+        Some(Edit { span: Span { end: keeps.start, ..keeps }, text: format!("{length} ") })
     }
 
-    /// Whether nothing in the text depends on when this pause ends.
-    fn is_open_pause(&self, worker: ClientId, until: Ms) -> bool {
-        let missed_line = |event: &Event| {
-            event.at == until && event.line.is_some() && event.kind.place() == Place::Client(worker)
-        };
-        self.last_start() < until && !self.run.events.iter().any(missed_line)
-    }
-
-    /// When the text's last line starts.
-    fn last_start(&self) -> Ms {
-        self.run.starts.iter().copied().max().unwrap_or_default()
-    }
-
-    fn pause_edit(&self, worker: ClientId, until: Ms) -> Option<Edit> {
-        let paused = self.position.past(self.run).iter().rfind(
-            |event| matches!(event.kind, EventKind::Paused { client, .. } if client == worker),
-        )?;
-        let line = self.timeline.lines.iter().find(|line| Some(line.number) == paused.line)?;
-        let Statement::Do(_, Action::Pause(length)) = &line.statement else { return None };
-        Some(set_time(self.parsed.text(), length.span, until.minus(paused.at)))
-    }
-
-    fn scene(&self) -> Scene<'_> {
-        Scene { timeline: &self.timeline, past: self.position.past(self.run), moment: &self.moment }
+    fn with_lease(&self, lock: LockId, length: Ms) -> String {
+        let text = self.parsed.text();
+        let spec = &self.timeline.locks[lock.index()];
+        let mut all = handles(&self.parsed.timeline, self.run).into_iter();
+        match all.find(|handle| handle.kind == HandleKind::LeaseEnd && handle.line == spec.line) {
+            Some(handle) => Rescheduler::new(self.parsed, self.run, &handle).set(length).text,
+            None if spec.lease.span == Span::default() => {
+                append_to_line(self.parsed, spec.line, &format!("lease {length}")).apply(text)
+            }
+            None => set_time(text, spec.lease.span, length).apply(text),
+        }
     }
 }
 
@@ -258,14 +255,9 @@ fn has_same_machines(one: &Timeline, other: &Timeline) -> bool {
     one.cast.locks == other.cast.locks && one.cast.stores == other.cast.stores
 }
 
-fn with_enough_workers(timeline: &Timeline) -> Cow<'_, Timeline> {
-    // A new worker is called by a letter, which wouldn't fit beside an author's own names.
-    let has_only_letters = timeline.cast.clients.iter().all(|name| name.len() == 1);
-    let mut timeline = Cow::Borrowed(timeline);
-    while has_only_letters && timeline.cast.clients.len() < WORKERS_MIN {
-        let Some(name) = super::suggestion::free_letter(&timeline.cast) else { break };
-        timeline.to_mut().cast.clients.push(name);
-        timeline.to_mut().clients.push(ClientSpec::default());
-    }
-    timeline
+/// Of two edits at one place, the first one's text ends up last.
+fn apply_all(text: &str, mut edits: Vec<Edit>) -> String {
+    // From the end of the text backward, so that no edit moves the span of the next.
+    edits.sort_by_key(|edit| Reverse(edit.span.start));
+    edits.iter().fold(text.to_owned(), |text, edit| edit.apply(&text))
 }

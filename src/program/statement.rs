@@ -93,8 +93,12 @@ fn request(cursor: &mut Cursor, names: &mut SymbolTable) -> Result<Simple, Parse
     }
     let start = *cursor;
     let word = cursor.accept(cursor.peek_keyword(&STATEMENTS));
-    let verb = if word.text == "wait" { "pause" } else { word.text };
-    let read = action_parser(verb).map(|read| read(cursor, names, word, ClientId(0)));
+    let read = if word.text == "wait" {
+        let length = cursor.draggable_time("30s")?;
+        Some(Ok(Statement::Do(ClientId(0), Action::Pause(length))))
+    } else {
+        action_parser(word.text).map(|read| read(cursor, names, word, ClientId(0)))
+    };
     // The other statements are those with a block.
     let Some(Statement::Do(_, action)) = read.transpose()? else {
         return Err(Diagnostic::of_mistake(Mistake::InlineBlock, word).into());

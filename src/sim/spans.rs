@@ -154,8 +154,8 @@ impl Spans {
             }
             EventKind::Paused { client, until } | EventKind::Crashed { client, until, .. } => {
                 let crashed = matches!(event.kind, EventKind::Crashed { .. });
-                // A client that stays down doesn't make the run last a day.
-                if !crashed || until < Ms::MAX {
+                // A client that stays paused or down doesn't make the run last a day.
+                if until < Ms::MAX {
                     self.end = self.end.max(until);
                 }
                 self.end_pause(client, event.at);

@@ -11,7 +11,7 @@ use crate::{
     ids::{ClientId, LockId},
     lease::Denied,
     time::Ms,
-    timeline::ast::{Action, Ask, AskKind, Line, Statement},
+    timeline::ast::{Action, Ask, AskKind, Line, Spanned, Statement, lasts_until_the_end},
 };
 
 impl<R: Recorder> Simulation<'_, R> {
@@ -159,7 +159,7 @@ impl<R: Recorder> Simulation<'_, R> {
             Action::Raise { lock, store, row, token } => {
                 self.raise(line, client, (*store, *row), *lock, *token);
             }
-            Action::Pause(length) => self.pause(line, client, length.value),
+            Action::Pause(length) => self.pause(line, client, *length),
             // What the line expects of a store is about the time when the job is done.
             Action::Work(job) => return self.start_job(line, client, *job),
             Action::Write(write) => self.send(line, client, write),
@@ -183,17 +183,19 @@ impl<R: Recorder> Simulation<'_, R> {
 
     // ---- the client's own state
 
-    fn pause(&mut self, line: LineIndex, client: ClientId, length: Ms) {
-        let until = self.state.now.plus(length);
+    fn pause(&mut self, line: LineIndex, client: ClientId, length: Spanned<Ms>) {
+        let until = self.state.now.plus(length.value);
         if let Some(state) = self.state.clients.get_mut(client.index()) {
             state.pause(until);
         }
         if let Some(missed) = self.state.missed.get_mut(client.index()) {
-            missed.paused = missed.paused.plus(length);
+            missed.paused = missed.paused.plus(length.value);
         }
         let changes = vec![Change::Pause { client, until: Some(until), crashed: false }];
         self.record_at(client, Some(line), EventKind::Paused { client, until }, &[], changes);
-        self.state.pending.push(until, Task::Resume(client));
+        if !lasts_until_the_end(length) {
+            self.state.pending.push(until, Task::Resume(client));
+        }
         self.fall_silent(client);
     }
 

@@ -4,7 +4,6 @@ mod faults;
 mod parts;
 mod without_tokens;
 
-pub(super) use faults::{lock_fault, store_fault};
 pub(super) use parts::{client, denied, target, token_text};
 pub use without_tokens::event_without_tokens;
 
@@ -330,6 +329,9 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
             let (store, why) = (target(store, row, cast, lang), refusal(None, reason, lang));
             say!(lang, zh: "{store}拒绝{client}的读取：{why}。", en: "{store} rejects {client}'s read: {why}.")
         }
+        EventKind::Paused { until: Ms::MAX, .. } => say!(lang,
+            zh: "{client}暂停了：代码不再执行，时间照走。",
+            en: "{client} is paused. It runs no code, but time goes on."),
         EventKind::Paused { until, .. } => {
             let until = time(until);
             say!(lang,

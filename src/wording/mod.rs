@@ -19,7 +19,6 @@ mod remedy;
 pub mod report;
 mod slip;
 mod state;
-mod suggestion;
 
 pub use crate::lang::Lang;
 pub(crate) use crate::lang::{pick, say};
@@ -41,5 +40,4 @@ pub use {
     outcome::{cut, outcome_in_short},
     remedy::remedy,
     state::{place, policy},
-    suggestion::suggestion,
 };

@@ -49,7 +49,6 @@ mod simulation;
 mod slips;
 mod stored_timelines;
 mod stories;
-mod suggestions;
 mod taps;
 mod tidy;
 mod timed_runs;

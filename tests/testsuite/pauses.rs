@@ -481,7 +481,7 @@ fn a_test_stops_at_its_limit_and_proves_nothing() {
 #[test]
 fn a_pass_lists_what_was_not_tried_and_what_it_assumes() {
     let (plan, scripts) = late_write(Policy::Any);
-    let plan = Plan { allowed: Harm::ALL.to_vec(), ..plan };
+    let plan = Plan { allowed: Harm::ALL.to_vec(), has_check: false, ..plan };
     let message = |faults: &[Fault]| {
         let plan = Plan { faults: faults.to_vec(), ..plan.clone() };
         search(plan, &scripts, &PLAIN, 0).expect("all harm is allowed").message

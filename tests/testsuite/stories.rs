@@ -2,12 +2,15 @@
 
 use crate::{random, support::fixtures};
 use fencelab::{
-    edit::{drag::handles, suggestion::suggestions},
+    edit::{
+        drag::handles,
+        taps::{Position, Tap, Taps},
+    },
     explore::report,
-    ids::{ClientId, LockId, StoreId},
+    ids::ClientId,
     program::{Document, is_program},
     run,
-    sim::{EventKind, Place},
+    sim::EventKind,
     time::Ms,
     timeline::{Drag, Severity, complete, format, parse},
     wording::{self, Lang},
@@ -301,10 +304,10 @@ proptest! {
         let neat = parse(&format(own.text()));
         prop_assert_eq!(&neat.figure().notes, &own.figure().notes);
         prop_assert_eq!(&run(&neat.timeline).events, &own_run.events);
-        for place in [Place::Client(ClientId(0)), Place::Lock(LockId(0)), Place::Store(StoreId(0))] {
-            for suggestion in suggestions(&own, &own_run, place, Ms(3_000)) {
-                let longer = format!("{}{}", own.text(), suggestion.statement);
-                prop_assert!(parse(&longer).is_readable(), "{}", suggestion.statement);
+        let taps = Taps::new(&own, &own_run, Position::at(&own_run, Ms(3_000)), None);
+        for action in [taps.actions(ClientId(0)), taps.rare_actions(ClientId(0))].concat() {
+            if let Some(tapped) = taps.apply(&Tap::Worker(taps.workers()[0].clone(), action)) {
+                prop_assert!(parse(&tapped.text).is_readable(), "{}", tapped.text);
             }
         }
     }

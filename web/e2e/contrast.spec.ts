@@ -38,12 +38,14 @@ for (const [theme, lang] of [
       const painted = (await lab.root.evaluate(shapes)).filter((it) => !HELP.test(it.what));
       expect(below(painted, SHAPE)).toEqual([]);
       expect(below(await written(page), TEXT)).toEqual([]);
-      // A selected free spot with its menu, and the comparison.
+      // A box's settings and faults, and the comparison.
       await lab.root.locator("[name=compare]").first().click();
-      await lab.root.locator("[name=add]").click();
-      await expect(lab.root.locator(".fl-menu")).toBeVisible();
+      await lab.showPanel("machines");
+      await lab.root.locator(".fl-machine-lock [name=more]").first().click();
+      await expect(lab.root.locator(".fl-machine-sheet")).toBeVisible();
       expect(below(await written(page), TEXT)).toEqual([]);
       await page.keyboard.press("Escape");
+      await lab.showPanel("change");
       await lab.root.getByRole("radio", { name: lab.words.noCheck }).first().check();
       await expect(lab.root.locator(".fl-differs").first()).toBeAttached();
       await lab.root.locator(".fl-view").hover({ position: { x: 2, y: 2 } });

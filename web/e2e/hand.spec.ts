@@ -203,7 +203,6 @@ test("dragging the bar of a pause moves it, and keeps its length", async ({ page
   await page.mouse.move(x + second, y, { steps: 5 });
   await page.mouse.up();
   await expect(timeline.text).toHaveValue(text.replace("2s", "7s"));
-  await expect(timeline.root.locator(".fl-menu")).toHaveCount(0);
   await page.keyboard.press("Control+z");
   await expect(timeline.text).toHaveValue(text);
 });

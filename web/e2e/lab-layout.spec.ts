@@ -4,6 +4,7 @@ import { expect, type Locator } from "@playwright/test";
 import { paste, putCaretAfter } from "./editor";
 import { test } from "./fixtures";
 import { LANGS, Timeline } from "./lesson";
+import { button } from "./machines";
 
 async function box(locator: Locator): Promise<{ x: number; y: number; width: number; height: number }> {
   const box = await locator.boundingBox();
@@ -67,21 +68,7 @@ test.describe("on a phone", () => {
     const lab = new Timeline(page, "en");
     await expect(lab.headline).toContainText("No steps yet");
     await expect(lab.button(lab.words.explore)).toBeDisabled();
-    for (const [who, what] of [
-      ["A", "acquire"],
-      ["A", "write"],
-      ["A", "release"],
-      ["B", "acquire"],
-      ["B", "write"],
-    ] as const) {
-      await lab.button("Add a step").tap();
-      await lab.root.getByRole("group", { name: "Who" }).getByRole("button", { name: who, exact: true }).tap();
-      await lab.root
-        .locator(".fl-menu li code", { hasText: new RegExp(`^${who} ${what}`) })
-        .first()
-        .tap();
-      await expect(lab.text).toHaveValue(new RegExp(`${who} ${what}`));
-    }
+    for (const tap of ["A acquire", "A write", "A release", "B acquire", "B write"]) await button(lab.root, tap).tap();
     await lab.root.locator(".fl-panels [value=change]").tap();
     await lab.root.getByText("Rename", { exact: true }).tap();
     await lab.root.getByLabel("Worker 1").tap();
@@ -90,18 +77,12 @@ test.describe("on a phone", () => {
     await page.keyboard.type("illing 1");
     await lab.root.getByLabel("Value 2").fill("refunded");
     await expect(lab.text).toHaveValue(/client "Billing 1".*"Billing 1" acquire.*B write "refunded"/s);
-    await lab.button("Add a step").tap();
+    await lab.showPanel("machines");
     await expect(lab.root.getByLabel("Worker 1")).toBeHidden();
-    const menu = lab.root.locator(".fl-menu");
-    await menu.getByRole("button", { name: "Redis" }).tap();
-    await menu.getByRole("spinbutton", { name: /lease/ }).fill("30");
-    await page.keyboard.press("Enter");
-    await expect(lab.text).toHaveValue(/lease 30s/);
-    await menu.locator("[name=close]").tap();
     await expect(lab.headline).toHaveAttribute("data-outcome", "in-order");
-    await lab.root.locator(".fl-lab-more").scrollIntoViewIfNeeded();
     await lab.button(lab.words.explore).tap();
-    await expect(lab.root.locator(".fl-tried")).toBeInViewport();
+    await expect(lab.button("Apply this fix")).toBeInViewport({ ratio: 0.99 });
+    await expect(lab.root.locator(".fl-tried")).toBeInViewport({ ratio: 0.99 });
     await expect(lab.headline).toHaveAttribute("data-outcome", "overwritten");
     await lab.button("Apply this fix").tap();
     await expect(lab.root.locator(".fl-tried")).toHaveAttribute("data-answer", "safe");
@@ -168,38 +149,6 @@ test("the iframe that the lab copies has the same story and slider, and is as hi
   const spare = await frame.locator("body").evaluate((body) => innerHeight - body.getBoundingClientRect().height);
   expect(spare).toBeGreaterThanOrEqual(0);
   expect(spare).toBeLessThan(40);
-});
-
-test("what can be added opens at the pointer, within the window", async ({ page }) => {
-  const { root } = await Timeline.open(page, "en");
-  const menu = root.locator(".fl-menu");
-  for (const [width, height] of [
-    [1100, 900],
-    [850, 600],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await root.evaluate((it) => scrollBy(0, it.getBoundingClientRect().top));
-    // In the lane of A, the end of the pause would be in the way.
-    const lanes = await root.locator(".fl-line, .fl-tank").all();
-    for (const lane of lanes.filter((_, place) => place !== 1)) {
-      for (const part of [0.45, 0.98]) {
-        const { x, y, width: long, height: deep } = await box(lane);
-        const at = { x: x + part * long, y: y + Math.max(8, deep - 14) };
-        await page.mouse.click(at.x, at.y);
-        await expect(menu.locator("li button").first()).toBeFocused();
-        const { x: left, y: top, width: wide, height: high } = await box(menu);
-        expect(left).toBeGreaterThanOrEqual(0);
-        expect(top).toBeGreaterThanOrEqual(0);
-        expect(left + wide).toBeLessThanOrEqual(width);
-        expect(top + high).toBeLessThanOrEqual(height);
-        const far = Math.max(left - at.x, at.x - left - wide, top - at.y, at.y - top - high);
-        expect(far).toBeLessThan(60);
-        await page.keyboard.press("Escape");
-        await expect(menu).toHaveCount(0);
-        await expect(root.locator("[data-stop]:focus")).toHaveCount(1);
-      }
-    }
-  }
 });
 
 test("the axis grows when something is dragged to its end, and fits again afterwards", async ({ page }) => {

@@ -153,7 +153,7 @@ export class Timeline {
   }
 
   // A narrow lab shows one panel at a time, and a wide one all.
-  async showPanel(panel: "machines" | "change" | "text" | "events"): Promise<void> {
+  async showPanel(panel: "machines" | "change" | "text"): Promise<void> {
     await expect(this.editor).toBeAttached();
     const button = this.root.locator(`.fl-panels [value=${panel}]`);
     if (await button.isVisible()) await button.click();

@@ -39,7 +39,7 @@ test("the end of a pause can be dragged where the machines' playhead stands", as
 });
 
 test.describe("on a phone", () => {
-  test.use({ viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true });
 
   for (const lang of LANGS) {
     test(`${lang}: the front page leads to three tasks, and nothing moves under a finger`, async ({ page }) => {
@@ -47,12 +47,15 @@ test.describe("on a phone", () => {
       await page.locator("main a[href$='#by-hand']").tap();
       const root = page.locator("fencelab-machines[data-awake]");
       await expect(root.locator(".fl-tasks")).toBeInViewport();
+      await root.locator(".fl-machine-clock").scrollIntoViewIfNeeded();
       await tapInPlace(root, LOSE_PRICE);
       await expect(root.locator("[data-done]")).toHaveCount(1);
 
       await root.locator("[value='token >= seen']").tap();
       await expect(root.locator("[data-done]")).toHaveCount(2);
-      await tapInPlace(root, ["start-over", "A acquire", "expire", "A write"]);
+      await page.reload();
+      await expect(root.locator("[data-done]")).toHaveCount(2);
+      for (const tap of ["start-over", "A acquire", "expire", "A write"]) await button(root, tap).tap();
       await expect(root.locator("[data-done]")).toHaveCount(3);
     });
 
@@ -62,6 +65,13 @@ test.describe("on a phone", () => {
       await expect(lab.editor).toBeAttached();
       await tapInPlace(lab.root, ["start-over", ...LOSE_PRICE]);
       await expect(lab.text).toHaveValue(/14s +A write "(price |价格)90"/);
+      await expect(lab.root.locator(".fl-machine-picture .fl-tick").first()).toBeInViewport();
+
+      const tabs = await lab.root.locator(".fl-panels").boundingBox();
+      await lab.showPanel("change");
+      expect(await lab.root.locator(".fl-panels").boundingBox()).toEqual(tabs);
+      await page.reload();
+      await expect(lab.root.locator(".fl-machine-clock b")).toHaveText("14s");
     });
   }
 
@@ -74,6 +84,22 @@ test.describe("on a phone", () => {
     const editor = await lab.root.locator(".fl-source").boundingBox();
     expect(editor?.height).toBeGreaterThan(150);
   });
+});
+
+test("a link to a counterexample opens on that counterexample", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("/en/lab/");
+  const lab = new Timeline(page, "en");
+  await lab.button(lab.words.explore).click();
+  await expect(lab.root.locator(".fl-shown-example")).toContainText("The shortest example");
+  await lab.copyLink();
+  await expect(lab.root.locator(".fl-share-said")).toContainText("copied");
+
+  const reader = await context.newPage();
+  await reader.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(reader.locator(".fl-tried")).toHaveAttribute("data-answer", "broken");
+  await expect(reader.locator(".fl-shown-example")).toContainText("The order in the link");
+  await expect(reader.locator(".fl-view")).toContainText("paused 11s");
 });
 
 test("by keyboard, a token travels to its worker, unless motion is reduced", async ({ page }) => {

@@ -34,8 +34,7 @@ test("nothing in the picture changes a program, and the store's switch does", as
   await paste(text, STOCK);
   await root.locator(".fl-svg").click({ position: { x: 300, y: 12 } });
   await root.locator("[data-stop]").first().focus();
-  for (const key of ["Space", "ArrowRight", "Enter", "Delete", "d", "a"]) await page.keyboard.press(key);
-  await expect(root.locator(".fl-menu")).toHaveCount(0);
+  for (const key of ["Space", "ArrowRight", "Enter", "Delete", "d"]) await page.keyboard.press(key);
   await expect(text).toHaveValue(STOCK);
   await root.getByRole("radio", { name: words.noCheck }).check();
   await expect(text).toHaveValue(STOCK.replace("token >= seen", "any"));

@@ -8,7 +8,7 @@ export function crowded(isSpaced: boolean): string[] {
   if (scrollWidth > clientWidth) faults.add(`the page is ${scrollWidth} wide, and its window ${clientWidth}`);
 
   // Elements that scroll content wider than themselves.
-  const scroller = ".fl-source, .fl-figure, .fl-scroll, .fl-drawing, .fl-sql-keys, .fl-listing, .wide, pre";
+  const scroller = ".fl-source, .fl-figure, .fl-machine-picture, .fl-scroll, .fl-drawing, .fl-sql-keys, .fl-listing, .wide, pre";
   // Elements for screen readers only, and elements shown on focus.
   const unseen = ".fl-said, .skip, option, script, style";
   const said = (it: Element): string => {
@@ -20,7 +20,7 @@ export function crowded(isSpaced: boolean): string[] {
   const meet = (a: DOMRect, b: DOMRect): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
   // Parts of the lab that scroll by themselves, or open on top of it.
-  const layer = ".fl-view, .fl-lab-sheet, .fl-lab-right, .fl-notes, .fl-check-sql .fl-level-side, .fl-lab-menu > div, .fl-lab-menu .fl-share-said, .fl-shelf, .fl-shelf > div, .fl-note-start";
+  const layer = ".fl-machine-workers, .fl-view, .fl-lab-sheet, .fl-lab-right, .fl-notes, .fl-check-sql .fl-level-side, .fl-lab-menu > div, .fl-lab-menu .fl-share-said, .fl-shelf, .fl-shelf > div, .fl-note-start";
   const isOneLayer = (a: Element, b: Element): boolean => a.closest(layer) === b.closest(layer);
   const holds = (box: DOMRect, it: DOMRect): boolean =>
     it.left >= box.left - 1.5 && it.right <= box.right + 1.5 && it.top >= box.top - 2 && it.bottom <= box.bottom + 2;
@@ -119,7 +119,7 @@ export function small(): string[] {
     "nav.steps a",
     "header summary",
     "[data-stop].fl-grip:not(.fl-start)",
-    ":is(.fl-tools, .fl-machines, .fl-order, .fl-does, .fl-menu, .fl-buttons) button",
+    ":is(.fl-tools, .fl-machines, .fl-order, .fl-does, .fl-buttons) button",
     ".fl-choice input",
     ".fl-number input",
     ":is(.fl-panels, .fl-player, .fl-history, .fl-opener, .fl-lab-foot) > button",

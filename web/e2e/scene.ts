@@ -60,7 +60,7 @@ export async function openScene(page: Page, lang: Lang): Promise<Timeline> {
   await expect(lab.root.locator(".fl-path line").first()).toBeAttached();
   await lab.root.locator("[data-handle=start][data-value='23000']").focus();
   await expect(lab.root.locator(".fl-flip").first()).toBeAttached();
-  await lab.showPanel("events");
+  await lab.showPanel("change");
   await lab.root.locator(".fl-trace td button").nth(8).click();
   // The handles show while the reader is at the picture.
   await lab.root.locator(".fl-view").hover({ position: { x: 2, y: 2 } });

@@ -173,7 +173,9 @@ impl<'r> Finder<'r> {
     fn action(&mut self, line: &Line, client: ClientId, action: &Action) {
         let place = Place::Client(client);
         match action {
-            Action::Pause(length) => self.pause(line, client, *length),
+            Action::Pause(length) if length.span != Span::default() => {
+                self.pause(line, client, *length);
+            }
             Action::Work(job) => {
                 let starts = |kind: &EventKind| matches!(kind, EventKind::JobStarted { .. });
                 if let Some(event) = self.happened(line.number, starts) {

@@ -6,7 +6,7 @@ use crate::{
     sim::EventKind,
     time::Ms,
     timeline::{
-        ast::{Line, Span, Spanned, Statement, Timeline, When, settle_crashes},
+        ast::{Line, Span, Spanned, Statement, Timeline, When, settle_lengths},
         editor::set_time,
         grammar::Parsed,
         words::Edit,
@@ -99,7 +99,7 @@ impl Followers {
             }
         }
         if !self.0.is_empty() {
-            settle_crashes(timeline);
+            settle_lengths(timeline);
         }
     }
 }

@@ -4,7 +4,7 @@ use super::{Handle, HandleKind};
 use crate::{
     time::Ms,
     timeline::ast::{
-        Action, ClientFault, Line, Spanned, Statement, Timeline, Travel, When, settle_crashes,
+        Action, ClientFault, Line, Spanned, Statement, Timeline, Travel, When, settle_lengths,
     },
 };
 
@@ -14,7 +14,7 @@ impl Handle {
     pub(crate) fn retime(&self, timeline: &mut Timeline, to: Ms) -> Option<()> {
         let line = timeline.lines.iter_mut().find(|line| line.number == self.line);
         self.number(line.filter(|_| to <= Ms::MAX)?)?.value = to;
-        settle_crashes(timeline);
+        settle_lengths(timeline);
         Some(())
     }
 

@@ -150,7 +150,8 @@ fn job_length(line: &Line) -> Option<Ms> {
 /// A crash without a length lasts until its client's next line, so that line can't wait for it.
 fn has_length(line: &Line) -> bool {
     match &line.statement {
-        Statement::ClientFault(_, ClientFault::Crash { length, .. }) => {
+        Statement::Do(_, Action::Pause(length))
+        | Statement::ClientFault(_, ClientFault::Crash { length, .. }) => {
             length.span != Span::default()
         }
         _ => true,

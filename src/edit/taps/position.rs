@@ -1,9 +1,11 @@
-//! How far a run has got, and where a story stands when its last step is done.
+//! How far a run has got, and how a text says where its story stands.
 
 use crate::{
     Run,
+    edit::insert::{below_statements, delete_line},
     sim::{Event, EventKind},
     time::Ms,
+    timeline::grammar::{Parsed, parse_as_typed},
 };
 
 /// A point of a run.
@@ -16,31 +18,17 @@ pub struct Position {
 }
 
 impl Position {
-    /// The position after a tap that has led to this time. A worker that has just woken up hasn't looked at its clock yet.
+    /// The position after all that happens at this time.
     #[must_use]
-    pub fn after_tap(run: &Run, at: Ms) -> Self {
-        let seen = run.events.partition_point(|event| event.at <= at);
-        let of_now = &run.events[run.events.partition_point(|event| event.at < at)..seen];
-        let is_look_at_clock = |event: &&Event| match event.kind {
-            EventKind::BeliefEnded { client, told: false, .. } => {
-                of_now.iter().any(|earlier| earlier.kind == EventKind::Resumed { client })
-            }
-            _ => false,
-        };
-        Self { at, seen: seen - of_now.iter().rev().take_while(is_look_at_clock).count() }
+    pub fn at(run: &Run, at: Ms) -> Self {
+        Self { at, seen: run.events.partition_point(|event| event.at <= at) }
     }
 
-    /// Where a story goes on: after its last step, or at the later time until which the reader has waited.
+    /// Where a story goes on: at the time of its line `now`, unless some line starts later, or else after its last step.
     #[must_use]
-    pub fn at_end(run: &Run, waited_until: Ms) -> Self {
-        Self::after_tap(run, Self::last_step(run).max(waited_until))
-    }
-
-    /// The time after which only leases and pauses run out, and no line waits for that.
-    #[must_use]
-    pub fn last_step(run: &Run) -> Ms {
-        let is_step = |event: &&Event| event.line.is_some() || !is_timeout(&event.kind);
-        run.events.iter().rfind(is_step).map_or(Ms::ZERO, |event| event.at)
+    pub fn of(parsed: &Parsed, run: &Run) -> Self {
+        let now = parsed.figure().now.map(|now| now.at).filter(|now| *now >= last_start(run));
+        Self::at(run, now.unwrap_or_else(|| last_step(run)))
     }
 
     /// The events so far.
@@ -48,6 +36,19 @@ impl Position {
     pub fn past(self, run: &Run) -> &[Event] {
         &run.events[..self.seen.min(run.events.len())]
     }
+}
+
+/// When the text's last line starts.
+pub(super) fn last_start(run: &Run) -> Ms {
+    run.starts.iter().copied().max().unwrap_or_default()
+}
+
+/// The time after which only leases and pauses run out, and no line waits for that.
+fn last_step(run: &Run) -> Ms {
+    let is_step = |event: &&Event| event.line.is_some() || !is_timeout(&event.kind);
+    let last = run.events.iter().rfind(is_step).map_or(Ms::ZERO, |event| event.at);
+    // The line of a worker that stays paused has no event.
+    last.max(last_start(run))
 }
 
 fn is_timeout(kind: &EventKind) -> bool {
@@ -60,4 +61,13 @@ fn is_timeout(kind: &EventKind) -> bool {
             | Resumed { .. }
             | Restarted { .. }
     )
+}
+
+/// The text with a line that says what time it is, below its steps.
+pub(super) fn with_now(text: &str, at: Ms) -> String {
+    let mut parsed = parse_as_typed(text);
+    if let Some(old) = parsed.figure().now {
+        parsed = parse_as_typed(&delete_line(&parsed, old.line).apply(text));
+    }
+    below_statements(&parsed, &format!("now {at}")).apply(parsed.text())
 }

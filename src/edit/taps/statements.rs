@@ -1,174 +1,107 @@
-//! Which buttons a worker has, and what its "Write" writes.
+//! Writes a tap as a statement of the timeline language.
 
-use super::{Taps, WorkerAction};
+use super::{Tap, Taps, WorkerAction, position::last_start};
 use crate::{
-    ids::{ClientId, LockId, RowId, StoreId, Value},
+    ids::{ClientId, LockId, RowId, StoreId},
     sim::EventKind,
-    store::Policy,
-    timeline::{
-        ast::{Action, Statement, Timeline, Write},
-        words::FROM_READ,
-    },
+    time::Ms,
+    timeline::words::spell_name,
 };
 
-/// A worker has buttons for this many locks, and for this many rows.
-const CHOICES_MAX: usize = 4;
-
-/// A write in the text of a story.
-#[derive(Clone, Copy)]
-struct WrittenLine<'a> {
-    timeline: &'a Timeline,
-    worker: &'a str,
-    write: &'a Write,
-}
+/// A slow write arrives this long after a lease would have expired, which leaves a rival the time to write.
+const AFTER_LEASE: Ms = Ms(3_000);
 
 impl Taps<'_> {
-    /// The worker's buttons, whether or not they're allowed now. "Wake" takes the place of "Pause".
-    #[must_use]
-    pub fn actions(&self, worker: ClientId) -> Vec<WorkerAction> {
-        let mut locks: Vec<LockId> = self.scene().locks().collect();
-        if locks.len() > CHOICES_MAX {
-            locks.sort_by_key(|lock| self.moment.belief(worker, *lock).is_none());
-            locks.truncate(CHOICES_MAX);
-        }
-        let rows = self.rows();
-        let is_paused = self.moment.paused_until(worker).is_some();
-
-        let mut actions: Vec<_> = locks.iter().copied().map(WorkerAction::Acquire).collect();
-        if self.needs_reads() {
-            actions.extend(rows.iter().map(|&(store, row)| WorkerAction::Read(store, row)));
-        }
-        actions.extend(rows.iter().map(|&(store, row)| WorkerAction::Write(store, row)));
-        actions.push(if is_paused { WorkerAction::Wake } else { WorkerAction::Pause });
-        actions.extend(locks.into_iter().map(WorkerAction::Release));
-        actions
-    }
-
-    /// What the worker writes to this row, such as `price 90` or `-1`.
-    #[must_use]
-    pub fn value(&self, worker: ClientId, store: StoreId, row: RowId) -> String {
-        let Some(WrittenLine { timeline, write, .. }) = self.line_to_repeat(worker, store, row)
-        else {
-            return self.scene().fresh_value(worker);
-        };
-        match write.value {
-            Value::Number(number) if write.adds => format!("{number:+}"),
-            Value::Number(number) => number.to_string(),
-            Value::Text(text) => timeline.cast.text(text).raw().to_owned(),
-        }
-    }
-
-    /// Whether a story reads, or has a store that compares with what was read.
-    #[must_use]
-    pub fn needs_reads(&self) -> bool {
-        let mut lines = self.stories().flat_map(|timeline| &timeline.lines);
-        let mut stores = (0..).map(StoreId).take(self.timeline.stores.len());
-        lines.any(|line| matches!(line.statement, Statement::Do(_, Action::Read { .. })))
-            || stores.any(|store| self.compares_reads(store))
-    }
-
-    fn compares_reads(&self, store: StoreId) -> bool {
-        matches!(
-            self.timeline.stores[store.index()].policy.value,
-            Policy::Version | Policy::Content
-        )
-    }
-
-    fn has_read(&self, worker: ClientId, store: StoreId, row: RowId) -> bool {
-        self.position.past(self.run).iter().any(|event| {
-            matches!(event.kind, EventKind::ReadServed { client, store: from, row: read, .. }
-                if (client, from, read) == (worker, store, row))
-        })
-    }
-
-    /// Whether the write is based on a read. A store that compares reads would let any other write pass.
-    fn is_from_read(&self, worker: ClientId, store: StoreId, row: RowId) -> bool {
-        let repeated = self.line_to_repeat(worker, store, row);
-        self.compares_reads(store)
-            || repeated
-                .map_or_else(|| self.has_read(worker, store, row), |line| line.write.from_read)
-    }
-
-    /// A worker writes once it has had the lock, and has read what its write is based on.
-    pub(super) fn may_write(&self, worker: ClientId, store: StoreId, row: RowId) -> bool {
-        if self.is_from_read(worker, store, row) && !self.has_read(worker, store, row) {
-            return false;
-        }
-        let has_had_lock = self.moment.belief(worker, self.lock_for(worker, store, row)).is_some();
-        has_had_lock || self.timeline.locks.is_empty() || self.scene().has_written(worker)
-    }
-
-    /// `write "price 90" to S row R under L`. Faults of the repeated line, such as a delay, aren't repeated.
-    pub(super) fn write(&self, worker: ClientId, store: StoreId, row: RowId) -> String {
-        let scene = self.scene();
-        let value = self.value(worker, store, row);
-        let repeated = self.line_to_repeat(worker, store, row).map(|line| line.write);
-        let start = match repeated.filter(|write| write.adds).map(|write| write.min) {
-            Some(Some(min)) => format!("write {value} min {min}"),
-            Some(None) => format!("write {value}"),
-            None => format!("write \"{value}\""),
-        };
-
-        let words = scene.addressed(&start, store, row, self.lock_for(worker, store, row));
-        if self.is_from_read(worker, store, row) { words + FROM_READ } else { words }
-    }
-
-    /// The rows that workers write to directly: those that the story has, or else each store's first.
-    fn rows(&self) -> Vec<(StoreId, RowId)> {
-        let scene = self.scene();
-        let mut rows = Vec::new();
-        for store in scene.stores() {
-            let declared = self.timeline.stores[store.index()].rows.iter().flatten().copied();
-            let written = writes(&self.timeline).filter(|line| line.write.store == store);
-            let mut own: Vec<RowId> = declared.chain(written.map(|line| line.write.row)).collect();
-            own.sort_unstable();
-            own.dedup();
-            if own.is_empty() {
-                own.push(RowId::default());
+    /// The line that a tap adds. Time passes without one.
+    pub(super) fn statement(&self, tap: &Tap) -> Option<String> {
+        let cast = &self.timeline.cast;
+        let (subject, words) = match tap {
+            Tap::Worker(name, action) => (name.as_str(), self.action(self.worker(name)?, *action)?),
+            Tap::Lock(lock, fault) => (cast.lock(*lock).raw(), fault.to_text()),
+            Tap::Store(store, fault) => (cast.store(*store).raw(), fault.to_text(cast)),
+            Tap::UntilExpiry => {
+                let is_expiry = |kind: &EventKind| matches!(kind, EventKind::LeaseExpired { .. });
+                return self.may_wait_for(is_expiry).then(|| "lease expires".to_owned());
             }
-            rows.extend(own.into_iter().map(|row| (store, row)));
-        }
-        rows.truncate(CHOICES_MAX);
-        rows
+            Tap::Wait
+            | Tap::AddWorker
+            | Tap::RemoveWorker(_)
+            | Tap::Lease(..)
+            | Tap::Setting(_) => {
+                return None;
+            }
+        };
+        Some(format!("{} {words}", spell_name(subject)))
     }
 
-    /// The worker's own last write to this row. Without one, another worker's will do if it adds or subtracts.
-    fn line_to_repeat(
-        &self,
-        worker: ClientId,
-        store: StoreId,
-        row: RowId,
-    ) -> Option<WrittenLine<'_>> {
-        let name = self.timeline.cast.client(worker).raw();
-        let own = self.writes_to(store, row).find(|line| line.worker == name);
-        own.or_else(|| self.writes_to(store, row).find(|line| line.write.adds))
-    }
-
-    /// The lock under which the story writes to this row, or else the worker's latest.
-    fn lock_for(&self, worker: ClientId, store: StoreId, row: RowId) -> LockId {
-        let name = self.timeline.cast.client(worker).raw();
-        let own = self.writes_to(store, row).find(|line| line.worker == name);
-        let latest = || self.scene().latest_grant(worker).map(|(lock, _)| lock);
-        own.map(|line| line.write.lock).or_else(latest).unwrap_or(LockId(0))
-    }
-
-    /// The writes to this row, the latest first. Rows are compared by name, since each story numbers its own.
-    fn writes_to(&self, store: StoreId, row: RowId) -> impl Iterator<Item = WrittenLine<'_>> {
-        let name = self.timeline.cast.row(row).raw();
-        let all = self.stories().flat_map(|timeline| writes(timeline).rev());
-        all.filter(move |line| {
-            line.write.store == store && line.timeline.cast.row(line.write.row).raw() == name
+    /// What follows the worker's name.
+    fn action(&self, worker: ClientId, action: WorkerAction) -> Option<String> {
+        let waits_for = |event: EventKind, words: &str| {
+            self.may_wait_for(|kind| *kind == event).then(|| words.to_owned())
+        };
+        Some(match action {
+            WorkerAction::Acquire(lock) => format!("acquire{}", self.lock_words(" ", lock)),
+            WorkerAction::Renew(lock) => format!("renew{}", self.lock_words(" ", lock)),
+            WorkerAction::Release(lock) => format!("release{}", self.lock_words(" ", lock)),
+            WorkerAction::Read(store, row) => format!("read{}", self.row_words(" ", store, row)),
+            WorkerAction::Raise(store, row) => {
+                let under = self.lock_words(" under ", self.lock_for(worker, store, row));
+                format!("raise{}{under}", self.row_words(" ", store, row))
+            }
+            WorkerAction::Write(store, row) => self.write(worker, store, row),
+            WorkerAction::WriteSlowly(store, row) => {
+                let lock = self.timeline.locks.get(self.lock_for(worker, store, row).index());
+                let lease = lock.map(|spec| spec.lease.value).filter(|lease| *lease != Ms::FOREVER);
+                let delay = lease.unwrap_or_default().plus(AFTER_LEASE);
+                format!("{} delay {delay}", self.write(worker, store, row))
+            }
+            WorkerAction::CheckThenWrite(store, row) => {
+                format!("check then {} after 2s", self.write(worker, store, row))
+            }
+            WorkerAction::Work => {
+                let under =
+                    self.latest_grant(worker).map(|(lock, _)| self.lock_words(" under ", lock));
+                format!("work 5s{}", under.unwrap_or_default())
+            }
+            WorkerAction::Wake => waits_for(EventKind::Resumed { client: worker }, "resumes")?,
+            WorkerAction::Restart => {
+                waits_for(EventKind::Restarted { client: worker }, "restarts")?
+            }
+            WorkerAction::Retry => "retry".to_owned(),
+            WorkerAction::Pause => "pause".to_owned(),
+            WorkerAction::Crash => "crash".to_owned(),
+            WorkerAction::Partition => "partition".to_owned(),
+            WorkerAction::Heal => "heal".to_owned(),
+            WorkerAction::SetClockBack => "clock -5s".to_owned(),
         })
     }
 
-    fn stories(&self) -> impl Iterator<Item = &Timeline> {
-        [&*self.timeline].into_iter().chain(self.earlier_story)
+    /// Whether a new line such as `lease expires` would mean the next such event. It takes the first one that has no line.
+    fn may_wait_for(&self, is_meant: impl Fn(&EventKind) -> bool) -> bool {
+        let all_have_lines =
+            self.past().iter().all(|event| event.line.is_some() || !is_meant(&event.kind));
+        all_have_lines && self.position.at >= last_start(self.run)
     }
-}
 
-fn writes(timeline: &Timeline) -> impl DoubleEndedIterator<Item = WrittenLine<'_>> {
-    timeline.lines.iter().filter_map(|line| {
-        let worker = timeline.cast.client(line.statement.subject()?).raw();
-        Some(WrittenLine { timeline, worker, write: line.write()? })
-    })
+    /// Names the lock after `before`, if there are several.
+    pub(super) fn lock_words(&self, before: &str, lock: LockId) -> String {
+        let cast = &self.timeline.cast;
+        if cast.locks.len() <= 1 {
+            return String::new();
+        }
+        format!("{before}{}", spell_name(cast.lock(lock).raw()))
+    }
+
+    /// Names the store after `before` if there are several, and the row unless it's the default one.
+    pub(super) fn row_words(&self, before: &str, store: StoreId, row: RowId) -> String {
+        let cast = &self.timeline.cast;
+        let mut words = String::new();
+        if cast.stores.len() > 1 {
+            words = format!("{before}{}", spell_name(cast.store(store).raw()));
+        }
+        if row != RowId::default() {
+            words = format!("{words} row {}", spell_name(cast.row(row).raw()));
+        }
+        words
+    }
 }

@@ -1,5 +1,5 @@
 //! Faults of clients, locks and stores. The same types are used in a timeline, in the trace of its
-//! run and in the editor's menu.
+//! run and on the board's buttons.
 
 use crate::{
     ids::{Cast, LockId, RowId, StoreId},

@@ -1,6 +1,6 @@
-//! What a text says about its figure: `title`, `ask`, `note`, `caption` and `drag`. None of it changes a run.
+//! What a text says about its figure: `title`, `ask`, `note`, `caption`, `drag` and `now`. None of it changes a run.
 
-use crate::timeline::words::Span;
+use crate::{time::Ms, timeline::words::Span};
 
 /// What a text says about its figure.
 ///
@@ -29,6 +29,8 @@ pub struct Figure {
     pub drag: Option<Drag>,
     /// Whether some time is written in minutes or hours. The picture then counts in those, too.
     pub has_minutes: bool,
+    /// `now 12s`: the time at which the machines stand.
+    pub(crate) now: Option<Now>,
     /// Where all of this is written.
     pub(crate) spans: Vec<Span>,
 }
@@ -63,4 +65,20 @@ pub enum Drag {
     Time(Span),
     /// `drag nothing`
     Nothing,
+}
+
+/// `now 12s`
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Now {
+    /// Line number, from 0.
+    pub(crate) line: u32,
+    pub(crate) at: Ms,
+}
+
+impl Figure {
+    /// Whether the text has a line `now`, as a story has that was told by tapping.
+    #[must_use]
+    pub fn has_now(&self) -> bool {
+        self.now.is_some()
+    }
 }

@@ -5,12 +5,12 @@
 
 mod action;
 mod claims;
-mod crash;
 mod fault;
 pub(super) mod figure;
 mod goal;
 mod harm;
 mod no_effect;
+mod open_ended;
 mod property;
 mod scene;
 mod timeline;
@@ -25,6 +25,6 @@ pub use property::Property;
 pub use scene::{ClientSpec, Forward, LockSpans, LockSpec, StoreSpans, StoreSpec};
 pub use timeline::{Line, Misspelling, Statement, Timeline, When};
 
-pub(crate) use crash::{UNTIL_THE_END, lasts_until_the_end, settle_crashes};
+pub(crate) use open_ended::{UNTIL_THE_END, lasts_until_the_end, settle_lengths};
 
 pub use super::words::{Span, Spanned};

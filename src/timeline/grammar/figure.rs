@@ -1,4 +1,4 @@
-//! Parses what a text says about its figure: `title`, `ask`, `note`, `caption` and `drag`.
+//! Parses what a text says about its figure: `title`, `ask`, `note`, `caption`, `drag` and `now`.
 
 use super::{
     cursor::Cursor,
@@ -7,27 +7,29 @@ use super::{
     problem::Problem,
 };
 use crate::timeline::{
-    ast::figure::{Caption, Drag, Figure, Note},
+    ast::figure::{Caption, Drag, Figure, Note, Now},
     limits::{CAPTIONS_MAX, DIAGNOSTICS_MAX},
     words::{
-        PieceKind, REMARKS, SourceLine, find_keyword, is_label, quoted_text, spells, unquoted,
+        PieceKind, REMARKS, SourceLine, find_keyword, first_char, is_label, quoted_text, spells,
+        unquoted,
     },
 };
 use std::collections::BTreeSet;
 
 /// The keywords that start a line about the figure. They aren't reserved: a client may have such a name.
-const FIGURE_WORDS: [&str; 3] = ["title", "ask", "drag"];
+const FIGURE_WORDS: [&str; 4] = ["title", "ask", "drag", "now"];
 
 pub(super) fn is_figure_line(cursor: &Cursor) -> bool {
     let rest = cursor.after_name();
     match cursor.peek_keyword(&FIGURE_WORDS).text {
         "title" | "ask" => rest.kind() == Some(PieceKind::Quoted),
         "drag" => spells(rest.peek().text, "nothing"),
+        "now" => first_char(rest.peek().text).is_ascii_digit(),
         _ => false,
     }
 }
 
-/// `title "…"`, `ask "…"`, `drag nothing`
+/// `title "…"`, `ask "…"`, `drag nothing`, `now 12s`
 pub(super) fn parse_figure_line(
     cursor: &mut Cursor,
     figure: &mut Figure,
@@ -38,6 +40,10 @@ pub(super) fn parse_figure_line(
     match keyword.text {
         "title" => set_once(&mut figure.title, cursor.value(&[])?.to_owned(), keyword)?,
         "ask" => set_once(&mut figure.ask, cursor.value(&[])?.to_owned(), keyword)?,
+        "now" => {
+            let now = Now { line: keyword.line, at: cursor.time("12s")?.value };
+            set_once(&mut figure.now, now, keyword)?;
+        }
         _ => {
             cursor.eat("nothing");
             set_once(&mut figure.drag, Drag::Nothing, keyword)?;

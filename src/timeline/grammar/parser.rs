@@ -20,7 +20,7 @@ use crate::{
     ids::ClientId,
     time::Ms,
     timeline::{
-        ast::{Allowance, Expect, Goal, Line, Timeline, figure::Figure, settle_crashes},
+        ast::{Allowance, Expect, Goal, Line, Timeline, figure::Figure, settle_lengths},
         limits::{DIAGNOSTICS_MAX, LINES_MAX, TEXT_BYTES_MAX},
         words::{ALLOW, Piece, SourceLine, Span, lex, source_lines, spells},
     },
@@ -212,7 +212,7 @@ impl<'t> Parser<'t> {
             misspelling,
             no_effect: Vec::new(),
         };
-        settle_crashes(&mut timeline);
+        settle_lengths(&mut timeline);
         timeline.no_effect = find_no_effect(&timeline, &self.names.lookalikes, &self.workers);
 
         let mut respelled = Vec::new();

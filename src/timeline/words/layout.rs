@@ -56,7 +56,10 @@ impl<'t> LineLayout<'t> {
             self.words[..],
             [(_, "title" | "ask"), (PieceKind::Quoted, _), ..] | [(_, "drag"), (_, "nothing"), ..]
         );
-        is_about_figure || self.words.first().is_some_and(|(_, word)| headers.contains(word))
+        let is_now = matches!(self.words[..], [(_, "now"), (_, time), ..] if time.starts_with(|c: char| c.is_ascii_digit()));
+        is_about_figure
+            || is_now
+            || self.words.first().is_some_and(|(_, word)| headers.contains(word))
     }
 
     /// The position of the first word of a statement. Statements without a label align with those

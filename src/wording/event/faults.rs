@@ -143,46 +143,6 @@ pub(super) fn of_store(id: StoreId, fault: StoreFault, cast: &Cast, lang: Lang) 
     }
 }
 
-/// A fault of a lock in a menu.
-pub(in crate::wording) fn lock_fault(fault: LockFault, lang: Lang) -> &'static str {
-    match fault {
-        LockFault::Failover { .. } => {
-            pick!(lang, zh: "切换到副本，丢失最后5秒", en: "fail over to a replica that missed the last 5 s")
-        }
-        LockFault::Revoke => {
-            pick!(lang, zh: "强制释放，不通知持有者", en: "revoke it without telling the holder")
-        }
-        LockFault::Snapshot => pick!(lang, zh: "做快照", en: "take a snapshot"),
-        LockFault::Restore { .. } => pick!(lang, zh: "从快照恢复", en: "restore the snapshot"),
-        LockFault::Skip { .. } => pick!(lang, zh: "跳过几个令牌", en: "skip some tokens"),
-        LockFault::Reset => pick!(lang, zh: "计数器清零", en: "reset the counter"),
-        LockFault::Restart => pick!(lang, zh: "崩溃后重启", en: "crash and restart"),
-        LockFault::Split => pick!(lang, zh: "脑裂", en: "split brain"),
-        LockFault::Heal => pick!(lang, zh: "脑裂结束", en: "end the split brain"),
-        LockFault::Clock { .. } => pick!(lang, zh: "拨动时钟", en: "change its clock"),
-        LockFault::NodeCrash { .. } => {
-            pick!(lang, zh: "1号节点重启，丢失锁", en: "restart node 1, which forgets its locks")
-        }
-        LockFault::NodeClock { .. } => {
-            pick!(lang, zh: "1号节点的时钟拨快10秒", en: "set the clock of node 1 forward by 10 s")
-        }
-    }
-}
-
-/// A fault of a store in a menu.
-pub(in crate::wording) fn store_fault(fault: StoreFault, lang: Lang) -> &'static str {
-    match fault {
-        StoreFault::Snapshot => pick!(lang, zh: "做快照", en: "take a snapshot"),
-        StoreFault::Restore { .. } => pick!(lang, zh: "从快照恢复", en: "restore the snapshot"),
-        StoreFault::Collect { .. } => pick!(lang, zh: "清理水位", en: "clean up the watermarks"),
-        StoreFault::Delete { .. } => pick!(lang, zh: "删除一行", en: "delete a row"),
-        StoreFault::Restart => pick!(lang, zh: "崩溃后重启", en: "crash and restart"),
-        StoreFault::Slow { .. } => {
-            pick!(lang, zh: "变慢：每个请求多等5秒", en: "slow down: each request takes 5 s longer")
-        }
-    }
-}
-
 /// The lock holder after the fault.
 fn holder(event: &Event, lock: Printable, cast: &Cast, lang: Lang) -> String {
     let grant = event.changes.iter().find_map(|change| match change {

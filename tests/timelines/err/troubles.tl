@@ -1,8 +1,8 @@
 # What befalls clients, locks and stores, and what writes and reads can say, said wrongly.
 lock  L
 store S
-A pause
-#! 7..7 missing-duration
+A work
+#! 6..6 missing-duration
 A crash 3s keps token
 #! 11..15 unknown-setting => A crash 3s keeps token
 A crash 3s keeps tokne

@@ -3,8 +3,8 @@ lock L  lease 10s  tokens from 41
 store S  accepts token > seen
 A pause 30
 #! 8..10 no-unit => A pause 30s
-A pause
-#! 7..7 missing-duration
+A work
+#! 6..6 missing-duration
 A pause 3days
 #! 8..13 bad-duration
 A pause 25h

@@ -2,7 +2,7 @@
 // `#v1.NAME.CODEC.DATA`.
 //
 // NAME is the island's name. DATA is a JSON array in base64url without padding: the text, the
-// pinned text, the selected moment, and the assumptions; missing values at the end are left out. CODEC is the
+// pinned text, the selected moment, the assumptions, and the counterexample; missing values at the end are left out. CODEC is the
 // compression: `d` is raw deflate with the frozen dictionary, `r` is none. The shorter one is used.
 // The last two bytes are a checksum of the data before compression: without it, most changed
 // letters in a link would give a different text, and nobody would notice.
@@ -19,6 +19,8 @@ export interface State {
   at?: number;
   // Without them, "Try every order" assumes what it does for the text alone.
   assumptions?: Assumptions;
+  // The order of the text's events that the picture shows, as a timeline.
+  example?: string;
 }
 
 export interface Link {
@@ -42,7 +44,7 @@ const AT_MAX = 86_400_000;
 
 // Returns `undefined` if the state is too large for a link.
 export function encode({ name, state }: Link): string | undefined {
-  const parts = [state.text, state.pinned ?? null, state.at ?? null, state.assumptions ?? null];
+  const parts = [state.text, state.pinned ?? null, state.at ?? null, state.assumptions ?? null, state.example ?? null];
   while (parts.at(-1) === null) parts.pop();
   const raw = new TextEncoder().encode(JSON.stringify(parts));
   if (raw.length > SIZE_MAX || hasLongLine(state)) return undefined;
@@ -94,8 +96,8 @@ function inflated(packed: Uint8Array): Uint8Array {
 }
 
 function checked(parts: unknown): State | undefined {
-  if (!Array.isArray(parts) || parts.length > 4) return undefined;
-  const [text, pinned = null, at = null, assumptions = null] = parts as unknown[];
+  if (!Array.isArray(parts) || parts.length > 5) return undefined;
+  const [text, pinned = null, at = null, assumptions = null, example = null] = parts as unknown[];
   if (typeof text !== "string") return undefined;
   const state: State = { text };
   if (typeof pinned === "string") state.pinned = pinned;
@@ -104,11 +106,13 @@ function checked(parts: unknown): State | undefined {
   else if (at !== null) return undefined;
   if (areAssumptions(assumptions)) state.assumptions = assumptions;
   else if (assumptions !== null) return undefined;
+  if (typeof example === "string") state.example = example;
+  else if (example !== null) return undefined;
   return state;
 }
 
-function hasLongLine({ text, pinned = "" }: State): boolean {
-  return [text, pinned].some((it) => it.split("\n").some((line) => line.length > LINE_MAX));
+function hasLongLine({ text, pinned = "", example = "" }: State): boolean {
+  return [text, pinned, example].some((it) => it.split("\n").some((line) => line.length > LINE_MAX));
 }
 
 // Fletcher's checksum: it detects bytes that are changed, missing or in another order.

@@ -28,6 +28,13 @@ test("what is made today opens, too", () => {
   }
 });
 
+test("a link keeps its counterexample", () => {
+  const link = { name: "lab", state: { text: "lock L", example: "lock L\nA acquire" } };
+  assert.deepEqual(decode(encode(link) ?? ""), link);
+  const odd = base64(signed(Buffer.from(JSON.stringify(["a", null, null, null, 1]))));
+  assert.equal(decode(`#v1.a.r.${odd}`), "damaged");
+});
+
 test("a link keeps its assumptions, and isn't opened without one that it can't have", () => {
   const assumptions = { shortPauses: true, clocksAgree: false, inOrder: false, faults: 2, faultKinds: ["failover"] };
   const link = { name: "lab", state: { text: longest, assumptions } };

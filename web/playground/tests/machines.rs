@@ -10,7 +10,7 @@ use fencelab::wording::Lang;
 use fencelab_diagram::controls::{Setup, Task};
 use fencelab_playground::{FigureProps, LabIsland, LabProps, MachinesIsland};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
-use web_sys::{Element, HtmlElement, HtmlTextAreaElement};
+use web_sys::{Element, HtmlElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{AppHandle, BaseComponent, Renderer};
 
 wasm_bindgen_test_configure!(run_in_browser);
@@ -28,7 +28,7 @@ struct Mounted<Island: BaseComponent> {
 async fn block(text: &str, tasks: Vec<Task>, lang: Lang) -> Mounted<MachinesIsland> {
     let setup =
         Setup { has_machines: true, starts_empty: !tasks.is_empty(), tasks, ..Setup::default() };
-    Mounted::new(FigureProps::new("test", "machines", text, setup, lang)).await
+    Mounted::new(FigureProps::new("", "machines", text, setup, lang)).await
 }
 
 async fn lab(name: &str, text: &str) -> Mounted<LabIsland> {
@@ -106,14 +106,15 @@ async fn each_box_shows_the_state_after_a_tap() {
     block.shows(SENTENCE, "2s: Time passes");
 
     block.tap(&["A pause", "expire"]).await;
-    block.shows(".fl-machine-lock[data-changed]", "freeA's lease ended at 10s");
+    block.shows(".fl-machine-lock[data-changed]", "freeexpired at 10s");
     block.shows("[aria-label=A][data-away]", "token 41is paused, and still sure of its lock");
     block.shows(SENTENCE, "Nobody tells A.");
 
     block.tap(&["B acquire", "B write", "A wake"]).await;
-    block.shows("[aria-label=A]", "thinks it holds the lock, but doesn't");
+    block.shows("[aria-label=A]", "is past its lease");
+    block.shows(SENTENCE, "A wakes up. Its lease is over");
     block.tap(&["A write"]).await;
-    block.shows(".fl-machine-store[data-changed]", "a1before: b1ignores tokens");
+    block.shows(".fl-machine-store[data-changed]", "a1before: b1");
     block.shows("[data-impact=harm]", "A's “a1” overwrites B's “b1”.");
 }
 
@@ -122,14 +123,14 @@ async fn switching_the_rule_replays_the_taps_and_undo_takes_each_back() {
     let block = block(SCENE, Vec::new(), Lang::En).await;
     block.tap(&LOSE_PRICE).await;
     block.click("[value='token >= seen']").await;
-    block.shows("[data-impact=blocked]", "it has seen token 42, and 41 is lower.");
-    block.shows(SENTENCE, "Your steps, replayed: ");
-    block.shows(".fl-machine-store", "b1highest token: 42token 41 ✕");
+    block.shows("[data-impact=blocked]", "token 41 is lower than 42.");
+    block.shows(SENTENCE, "Replayed: ");
+    block.shows(".fl-machine-store", "b1highest 42token 41 ✕");
 
     block.tap(&["wait", "undo"]).await;
     block.shows(SENTENCE, "14s: Database rejects");
     block.tap(&["undo", "undo"]).await;
-    block.shows(SENTENCE, "13s: A resumes");
+    block.shows(SENTENCE, "13s: A wakes up");
     block.tap(&["start-over"]).await;
     block.shows(SENTENCE, "0s: Nothing has happened yet.");
 }
@@ -199,7 +200,7 @@ async fn only_what_the_story_has_is_shown() {
         [".fl-machine-counter", ".fl-machine-store p"].map(|part| several.count(part)),
         [2, 3]
     );
-    several.shows("[aria-label='Store S']", "x 1highest token: 7y ahighest token: 41");
+    several.shows("[aria-label='Store S']", "x 1highest 7y ahighest 41");
 }
 
 #[wasm_bindgen_test]
@@ -227,8 +228,54 @@ async fn a_story_goes_on_by_hand_after_typing_and_stops_at_a_mistake() {
     block.click(".fl-mistake button").await;
     translate(&block.root);
     block.tap(&["A write"]).await;
-    assert_eq!(block.text(), format!("{SCENE}5s A acquire\n6s A write \"a1\""));
+    assert_eq!(block.text(), format!("{SCENE}5s A acquire\n6s A write \"a1\"\nnow 6s"));
     block.shows(SENTENCE, "接受A写入的“a1”");
+}
+
+#[wasm_bindgen_test]
+async fn a_workers_rarer_steps_open_in_a_sheet_that_gives_the_focus_back() {
+    let block = block(SCENE, Vec::new(), Lang::En).await;
+    block.tap(&["A acquire", "A pause", "A more"]).await;
+    assert_eq!(block.count(".fl-machine-sheet:focus [name=renew][aria-disabled]"), 1);
+    block.tap(&["crash"]).await;
+    assert_eq!(block.count(".fl-machine-sheet"), 0);
+    assert_eq!(block.count("[aria-label=A] [name=more]:focus"), 1);
+    block.shows(SENTENCE, "2s: A crashes");
+
+    block.tap(&["add-worker", "expire", "C acquire", "A restart"]).await;
+    block.shows(".fl-machine-lock", "held by C");
+    block.tap(&["C more", "remove"]).await;
+    assert_eq!(block.count(".fl-machine-worker"), 2);
+    block.shows(".fl-machine-lock", "free");
+}
+
+#[wasm_bindgen_test]
+async fn a_box_offers_its_settings_and_its_faults() {
+    let lab = lab("boxes", SCENE).await;
+    lab.tap(&["A acquire"]).await;
+    lab.click(".fl-machine-lock [name=more]").await;
+    let lease: HtmlSelectElement = find(&lab.root, ".fl-machine-sheet select");
+    lease.set_selected_index(2);
+    dispatch(&lease, &event("change"));
+    settle().await;
+    lab.shows(".fl-machine-lock", "expires in 30s");
+    lab.tap(&["fault"]).await;
+    lab.shows(".fl-machine-lock", "free since 1s");
+
+    lab.click(".fl-machine-store [name=more]").await;
+    lab.click(".fl-machine-sheet [value='token >= seen']").await;
+    assert!(lab.text().contains("accepts token >= seen"), "{}", lab.text());
+}
+
+#[wasm_bindgen_test]
+async fn the_board_has_only_the_authors_names() {
+    let text = "lock \"Lock service\"\nstore S\nclient 客户端1";
+    let block = block(text, Vec::new(), Lang::En).await;
+    assert_eq!(block.count(".fl-machine-worker"), 1);
+    block.shows(".fl-machine-lock", "Lock servicefree");
+    block.tap(&["acquire"]).await;
+    block.shows(SENTENCE, "客户端1 gets the lock");
+    block.shows("[name=write]", "Write a1");
 }
 
 #[wasm_bindgen_test]

@@ -219,13 +219,6 @@ async fn a_translated_page_says_what_is_true_now() {
         }
     }
     compare("a move by keys");
-    // A menu closes when the focus goes elsewhere.
-    let mut menus = Vec::new();
-    for it in both {
-        it.press(GRIP, "a").await;
-        menus.push(words(&it.find(".fl-menu")));
-    }
-    assert_eq!(menus[1], menus[0]);
     let texts = [
         SEED.replace("A pause", "A pasue"),
         SEED.replace("pause 30s", "pause 1s"),

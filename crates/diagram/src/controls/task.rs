@@ -7,7 +7,6 @@ use fencelab::{
     program::Document,
     say,
     store::Policy,
-    time::Ms,
     timeline::{
         ast::{FinalClaim, Property},
         parse, parse_as_typed, set_policy,
@@ -153,5 +152,5 @@ fn with_a_turn_each(text: &str) -> String {
 fn with_taps<T>(text: &str, use_taps: impl FnOnce(&Taps) -> T) -> T {
     let parsed = parse_as_typed(text);
     let run = fencelab::run(&parsed.timeline);
-    use_taps(&Taps::new(&parsed, &run, Position::at_end(&run, Ms::ZERO), None))
+    use_taps(&Taps::new(&parsed, &run, Position::of(&parsed, &run), None))
 }

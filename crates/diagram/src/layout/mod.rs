@@ -389,13 +389,6 @@ impl Layout {
         Ms(u32::try_from(ms).unwrap_or(0))
     }
 
-    /// The lane at this y, if any.
-    #[must_use]
-    pub fn lane_at(&self, y: f64) -> Option<Lane> {
-        let mut strips = self.strips.iter();
-        strips.find(|strip| (strip.top..strip.bottom).contains(&y)).map(|strip| strip.lane)
-    }
-
     /// The y of a lane's line. A row without a lane uses that of its store's first row; any other lane that isn't
     /// drawn uses the axis.
     #[must_use]

@@ -83,16 +83,6 @@ fn of_a_shape_that_goes_on_beyond_the_view_little_more_is_drawn_than_is_seen() {
 }
 
 #[test]
-fn a_place_in_the_picture_is_in_the_lane_that_is_drawn_there() {
-    let layout = seed(720.0);
-    for strip in &layout.strips {
-        assert_eq!(layout.lane_at(strip.y), Some(strip.lane));
-    }
-    assert_eq!(layout.lane_at(layout.axis + 20.0), None);
-    assert_eq!(layout.lane_at(-1.0), None);
-}
-
-#[test]
 fn a_lane_holds_its_jobs() {
     let parsed = parse("lock L\nA acquire\nA work 5s\nB acquire\n");
     let run = fencelab::run(&parsed.timeline);
@@ -101,7 +91,7 @@ fn a_lane_holds_its_jobs() {
     for layout in [figure, editor] {
         let worker = Lane::Client(ClientId(0));
         let below_job = layout.y(worker) + strips::BAR / 2.0 + strips::JOB;
-        assert_eq!(layout.lane_at(below_job), Some(worker));
+        assert!(layout.strip(worker).is_some_and(|strip| below_job < strip.bottom));
     }
 }
 

@@ -14,7 +14,7 @@ mod track;
 mod untold;
 
 pub use drawing::drawing;
-pub use editing::{Controls, Spot};
+pub use editing::Controls;
 pub use labels::line_results::line_results;
 pub use target::Target;
 pub use track::grip::Grip;
@@ -25,7 +25,7 @@ use crate::{
     story::{Reveal, Story},
     words::words,
 };
-use editing::{path, playhead, spot, stops};
+use editing::{path, playhead, stops};
 use fencelab::{
     Run,
     ids::{Cast, ClientId},
@@ -142,11 +142,9 @@ pub fn editor(canvas: &Canvas) -> Shape {
         return svg.with(names);
     }
 
-    svg.with(group().class("fl-spot-part").with(spot::view(canvas)))
-        .with(stops.target(Target::Stops).class("fl-stops-part"))
+    svg.with(stops.target(Target::Stops).class("fl-stops-part"))
         .with(names)
         .with(group().class("fl-playhead-part").with(playhead::view(canvas)))
-        .target(Target::Lanes)
 }
 
 /// They lie on top of all that scrolls.

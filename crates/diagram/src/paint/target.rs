@@ -16,8 +16,6 @@ pub enum Target {
     Stops,
     /// The playhead.
     Playhead,
-    /// The whole picture of an editor.
-    Lanes,
     /// A button that moves the playhead to this time.
     Moment(Ms),
     /// A button that highlights the events to blame for this property.

@@ -17,8 +17,7 @@ pub enum Theme {
 }
 
 /// The classes of hidden and interactive parts, which files leave out.
-const NOT_IN_FILES: [&str; 5] =
-    ["fl-hidden", "fl-stops-part", "fl-playhead-part", "fl-spot-part", "fl-snap-part"];
+const NOT_IN_FILES: [&str; 4] = ["fl-hidden", "fl-stops-part", "fl-playhead-part", "fl-snap-part"];
 
 /// The CSS properties that are also SVG attributes.
 const PROPERTIES: [&str; 12] = [

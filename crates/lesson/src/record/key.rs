@@ -93,6 +93,11 @@ pub fn replaced(key: &str) -> String {
     format!("{key}:before")
 }
 
+/// How many tasks are ticked on the board whose text is under `key`.
+pub(super) fn ticks(key: &str) -> String {
+    format!("{key}:ticks")
+}
+
 /// The text that a page of the lab shows.
 #[must_use]
 pub fn lab_text(page: LabPage) -> String {

@@ -19,7 +19,7 @@ pub use interview::{InterviewAnswer, InterviewStage};
 pub use level::{ChallengeProgress, LevelProgress, LevelStage};
 pub use self_test::{TestForm, TestResult};
 pub use stars::{Move, Star, Stars};
-pub use text::{KeptText, SqlDraft, TabVisit, TextSource};
+pub use text::{KeptBoard, KeptText, SqlDraft, TabVisit, TextSource};
 
 use std::{cell::RefCell, collections::BTreeMap};
 

@@ -56,6 +56,30 @@ impl KeptText {
     }
 }
 
+/// What a lesson's board shows after a reload.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct KeptBoard {
+    /// `None` stands for the page's own text.
+    pub text: Option<String>,
+    /// How many tasks are ticked.
+    pub ticks: usize,
+}
+
+impl KeptBoard {
+    /// `key` is that of an [edit](key::edit).
+    pub fn load(store: &impl Store, key: &str) -> Self {
+        let ticks = store.load(&key::ticks(key)).and_then(|ticks| ticks.parse().ok());
+        Self { text: store.load(key), ticks: ticks.unwrap_or(0) }
+    }
+
+    /// Returns whether that worked.
+    pub fn save(&self, store: &impl Store, key: &str) -> bool {
+        let ticks = (self.ticks > 0).then(|| self.ticks.to_string());
+        save_or_forget(store, key, self.text.as_deref())
+            && save_or_forget(store, &key::ticks(key), ticks.as_deref())
+    }
+}
+
 fn save_or_forget(store: &impl Store, key: &str, text: Option<&str>) -> bool {
     match text {
         Some(text) => store.save(key, text),

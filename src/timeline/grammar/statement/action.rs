@@ -47,7 +47,7 @@ const ACTION_PARSERS: [(&str, ActionParser); 17] = [
         Ok(Statement::Do(client, parse_raise(cursor, names, word)?))
     }),
     ("pause", |cursor, _, _, client| {
-        Ok(Statement::Do(client, Action::Pause(cursor.draggable_time("30s")?)))
+        Ok(Statement::Do(client, Action::Pause(parse_open_length(cursor, "30s")?)))
     }),
     ("crash", |cursor, _, _, client| Ok(Statement::ClientFault(client, parse_crash(cursor)?))),
     ("work", |cursor, names, word, client| {
@@ -232,12 +232,12 @@ fn parse_then_write(
 
 /// `30s`, `30s keeps token`, or nothing.
 fn parse_crash(cursor: &mut Cursor) -> Result<ClientFault, ParseError> {
-    let length = parse_crash_length(cursor, "30s")?;
+    let length = parse_open_length(cursor, "30s")?;
     Ok(ClientFault::Crash { length, keeps_token: parse_keeps(cursor, "token", "keeps token")? })
 }
 
-/// How long a client or a node is down. If a time is missing, the diagnostic shows `example`.
-pub(super) fn parse_crash_length(
+/// How long a client or a node is paused or down, which a line may leave open. A diagnostic shows `example`.
+pub(super) fn parse_open_length(
     cursor: &mut Cursor,
     example: &'static str,
 ) -> Result<Spanned<Ms>, ParseError> {

@@ -1,6 +1,6 @@
 //! Parses faults of a lock or store: everything after its name.
 
-use super::action::parse_crash_length;
+use super::action::parse_open_length;
 use crate::{
     ids::{LockId, RowId, StoreId},
     time::Ms,
@@ -171,7 +171,7 @@ fn parse_node_fault(
         return Err(cursor.unknown_action(&["crash", "clock"], EXAMPLES));
     }
 
-    let length = parse_crash_length(cursor, "crash 5s")?;
+    let length = parse_open_length(cursor, "crash 5s")?;
     let keeps_lock = cursor.eat_optional("keeps")?;
     if keeps_lock && !cursor.eat("lock") {
         return Err(cursor.unknown_setting_like(&["lock"], "keeps lock"));

@@ -1,7 +1,7 @@
 //! The machines in a quiz. The exercise around them has the goals, the text and the grade.
 
 use super::{
-    machines, picture,
+    machines,
     state::{Action, State},
     step_buttons,
 };
@@ -51,16 +51,10 @@ pub fn AnswerBoard(props: &AnswerBoardProps) -> Html {
         }
     });
 
-    let picture = picture::use_picture(&figure, &state);
     translatable(html! {
         <div class="fl-fig fl-by-hand">
-            <div class="fl-by-hand-parts">
-                <div>
-                    { machines(&figure, &state, &dispatch) }
-                    <div class="fl-foot">{ step_buttons(&figure, &state, &dispatch) }</div>
-                </div>
-                <div>{ picture }</div>
-            </div>
+            { machines(&figure, &state, &dispatch, false) }
+            <div class="fl-foot">{ step_buttons(&figure, &state, &dispatch) }</div>
         </div>
     })
 }

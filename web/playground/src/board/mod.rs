@@ -1,7 +1,6 @@
 //! The three machines in a lesson, or in somebody's own page: the reader is the workers, and may have tasks.
 
 mod answer;
-mod picture;
 mod progress;
 mod state;
 mod tasks;
@@ -13,7 +12,9 @@ pub use answer::AnswerBoard;
 use crate::{
     figures::FigureProps,
     machines::{Machines, words::words},
-    ui::{share::use_changes, text_area::text_area, translatable::translatable},
+    ui::{
+        note::unsaved_warning, share::use_changes, text_area::text_area, translatable::translatable,
+    },
 };
 use fencelab::printable::visible;
 use fencelab_diagram::controls::text_mistakes;
@@ -23,12 +24,11 @@ use yew::prelude::*;
 /// The machines, with their picture and their text.
 #[component]
 pub fn MachinesIsland(props: &FigureProps) -> Html {
-    let state = use_reducer(|| State::new(props));
+    let state = use_reducer(|| State::new(props).kept_in_lesson(props));
     let dispatcher = state.dispatcher();
     let dispatch = use_callback((), move |action, ()| dispatcher.dispatch(action));
     let root = use_node_ref();
     use_changes(&root, state.typed.text(), state.story.headline.as_text(), false);
-    let picture = picture::use_picture(props, &state);
 
     let lang = props.lang;
     let title = state.typed.figure().title.as_deref().map(visible);
@@ -44,30 +44,29 @@ pub fn MachinesIsland(props: &FigureProps) -> Html {
         <div class="fl-fig fl-by-hand" ref={root} lang={lang.as_tag()}>
             <p class="fl-fig-title" hidden={title.is_none()}>{ title.unwrap_or_default() }</p>
             { tasks::view(props, &state, &dispatch) }
-            <div class="fl-by-hand-parts">
-                <div>
-                    { machines(props, &state, &dispatch) }
-                    <div class="fl-foot">
-                        { step_buttons(props, &state, &dispatch) }
-                        <button type="button" name="text" aria-expanded={state.is_editor_open.to_string()} disabled={props.still}
-                            onclick={dispatch.reform(|_| Action::ToggleEditor)}>{ words(lang).edit_text }</button>
-                    </div>
-                </div>
-                <div>
-                    <div>{ editor }</div>
-                    { picture }
-                </div>
+            { machines(props, &state, &dispatch, props.setup.tasks.is_empty()) }
+            <div class="fl-foot">
+                { step_buttons(props, &state, &dispatch) }
+                <button type="button" name="text" aria-expanded={state.is_editor_open.to_string()} disabled={props.still}
+                    onclick={dispatch.reform(|_| Action::ToggleEditor)}>{ words(lang).edit_text }</button>
             </div>
+            <div>{ editor }</div>
+            { unsaved_warning(state.is_saved, lang) }
         </div>
     })
 }
 
-fn machines(props: &FigureProps, state: &State, dispatch: &Callback<Action>) -> Html {
+fn machines(
+    props: &FigureProps,
+    state: &State,
+    dispatch: &Callback<Action>,
+    has_more: bool,
+) -> Html {
     let obstacle = state.broken_text.as_ref().map(|_| words(props.lang).repair_text);
     html! {
         <Machines lang={props.lang} id={format!("fl-{}-{}", props.lesson, props.name)} shown={state.shown()}
-            setup={props.setup.clone()} obstacle={obstacle.map(AttrValue::from)}
-            on_request={(!props.still).then(|| dispatch.reform(Action::Request))} />
+            setup={props.setup.clone()} has_picture=true has_switches=true {has_more} obstacle={obstacle.map(AttrValue::from)}
+            on_tap={(!props.still).then(|| dispatch.reform(Action::Tap))} />
     }
 }
 

@@ -37,14 +37,21 @@ pub(super) fn view(props: &FigureProps, state: &State, dispatch: &Callback<Actio
         }
     });
     let question = question(props, state);
+    let button = if done == tasks.len() {
+        html! { <button type="button" name="again" onclick={dispatch.reform(|_| Action::Again)}>{ words.again }</button> }
+    } else {
+        html! {
+            <button type="button" name="hint" hidden={!has_hints} aria-pressed={state.shows_hint.to_string()}
+                disabled={props.still} onclick={dispatch.reform(|_| Action::ToggleHint)}>{ words.hint }</button>
+        }
+    };
     html! {
         <>
             <p class="fl-do" hidden={question.is_empty()}>{ question }</p>
             <div class="fl-tasks">
                 <p aria-live="polite">{ with_code(&sentence(tasks, state, props.lang)) }</p>
                 <ol aria-label={words.tasks}>{ each(ticks) }</ol>
-                <button type="button" name="hint" hidden={!has_hints} aria-pressed={state.shows_hint.to_string()}
-                    disabled={props.still || done == tasks.len()} onclick={dispatch.reform(|_| Action::ToggleHint)}>{ words.hint }</button>
+                { button }
             </div>
         </>
     }

@@ -4,11 +4,12 @@ use super::{
     state::{Action, State},
     tasks::sentence,
 };
-use crate::{figures::FigureProps, machines::MachinesRequest};
+use crate::figures::FigureProps;
 use fencelab::{
     edit::taps::{Tap, WorkerAction},
     ids::{LockId, RowId, StoreId},
     store::Policy,
+    timeline::set_policy,
     wording::Lang,
 };
 use fencelab_diagram::controls::element_setup;
@@ -31,14 +32,19 @@ impl Board {
     fn new(lines: &[&str]) -> Self {
         let text = lines.concat();
         let setup = element_setup(&text, &|name| (name == "machines").then(String::new), Lang::En);
-        let props = FigureProps::new("", "", &text, setup.expect("it is right"), Lang::En);
+        let props =
+            FigureProps::new("lesson", "board", &text, setup.expect("it is right"), Lang::En);
         Self { state: Rc::new(State::new(&props)), props }
+    }
+
+    fn reload(&mut self) {
+        self.state = Rc::new(State::new(&self.props).kept_in_lesson(&self.props));
     }
 
     /// Returns the number of ticked tasks.
     fn tap(&mut self, taps: &str) -> usize {
         for tap in taps.split(", ") {
-            self.state = self.state.clone().reduce(action(tap));
+            self.state = self.state.clone().reduce(action(tap, &self.state));
         }
         self.state.progress.done
     }
@@ -50,16 +56,20 @@ impl Board {
     }
 }
 
-fn action(tap: &str) -> Action {
+fn action(tap: &str, state: &State) -> Action {
     let (worker, name) = tap.split_once(' ').unwrap_or(("", tap));
-    let of_worker = |action| MachinesRequest::Tap(Tap::Worker(worker.to_owned(), action));
-    Action::Request(match name {
+    let of_worker = |action| Tap::Worker(worker.to_owned(), action);
+    let rule = |policy| {
+        Tap::Setting(set_policy(&state.typed, StoreId(0), policy).expect("it has a store"))
+    };
+    Action::Tap(match name {
         "undo" => return Action::Undo,
         "start-over" => return Action::StartOver,
-        "wait" => MachinesRequest::Tap(Tap::Wait),
-        "expire" => MachinesRequest::Tap(Tap::UntilExpiry),
-        "check" => MachinesRequest::SetPolicy(StoreId(0), Policy::GreaterOrEqual),
-        "uncheck" => MachinesRequest::SetPolicy(StoreId(0), Policy::Any),
+        "again" => return Action::Again,
+        "wait" => Tap::Wait,
+        "expire" => Tap::UntilExpiry,
+        "check" => rule(Policy::GreaterOrEqual),
+        "uncheck" => rule(Policy::Any),
         "acquire" => of_worker(WorkerAction::Acquire(LockId(0))),
         "write" => of_worker(WorkerAction::Write(StoreId(0), RowId::default())),
         "pause" => of_worker(WorkerAction::Pause),
@@ -133,6 +143,29 @@ fn an_authors_one_worker_stays_alone_and_has_a_task() {
 
     let write =
         Tap::Worker("Client 1".to_owned(), WorkerAction::Write(StoreId(0), RowId::default()));
-    board.state = board.state.clone().reduce(Action::Request(MachinesRequest::Tap(write)));
+    board.state = board.state.clone().reduce(Action::Tap(write));
     board.says("All done");
+}
+
+#[test]
+fn a_lesson_keeps_the_taps_the_ticks_and_a_text_with_a_mistake() {
+    let mut board = Board::new(&[SCENE, LOST, REJECTED]);
+    board.reload();
+    for tap in LATE_WRITE.split(", ").chain(["wait", "check"]) {
+        let done = board.tap(tap);
+        let before = board.state.shown();
+        board.reload();
+        assert_eq!((board.state.text(), board.state.progress.done), (before.typed.text(), done));
+        assert_eq!(board.state.shown().position, before.position);
+    }
+    assert_eq!(board.state.progress.done, 2);
+
+    let typed = format!("{}20s A pasue", board.state.text());
+    board.state = board.state.clone().reduce(Action::Type(typed.clone()));
+    board.reload();
+    assert!(board.state.is_editor_open && board.state.text() == typed);
+
+    assert_eq!(board.tap("again"), 0);
+    board.reload();
+    assert!(board.state.is_at_start() && board.state.progress.done == 0);
 }

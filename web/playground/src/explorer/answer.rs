@@ -73,7 +73,7 @@ fn offers(AnswerView { props, explored, taken_fix, .. }: &AnswerView) -> Html {
 }
 
 fn offer(change: &Change, end: Html, lang: Lang) -> Html {
-    html! { <p class="fl-tried-fix">{ with_code(change.sentence.in_lang(lang)) }{ " " }{ end }</p> }
+    html! { <p class="fl-tried-fix"><span>{ with_code(change.sentence.in_lang(lang)) }</span>{ " " }{ end }</p> }
 }
 
 /// Buttons that each put an order into the picture.

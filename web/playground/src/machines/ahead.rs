@@ -38,7 +38,10 @@ impl ShownStory {
             Rc::new(parse_as_typed(&tapped.text))
         };
         Some(Self {
-            position: Position::after_tap(&story.run, tapped.at),
+            position: match tapped.midway {
+                Some(at) => Position::at(&story.run, at),
+                None => Position::of(&typed, &story.run),
+            },
             story: Rc::new(story),
             typed,
             earlier_story: self.earlier_story.clone(),

@@ -1,6 +1,6 @@
 //! The boxes of each lock: the lock service with its holder, and the counter with its next token.
 
-use super::{MachinesContext, token::counter_place, words};
+use super::{MachinesContext, sheet, token::counter_place, words};
 use fencelab::{
     ids::LockId,
     lease::Grant,
@@ -21,29 +21,34 @@ pub(super) fn boxes<'a>(
     let story = view.story;
     let next =
         view.has_tokens.then(|| next_tokens(story.timeline(), &story.run.events, view.past.len()));
-    lanes.iter().filter_map(move |lane| {
-        let Lane::Lock(lock) = *lane else { return None };
+    lanes.iter().flat_map(move |lane| {
+        let Lane::Lock(lock) = *lane else { return Vec::new() };
         // A lock on several nodes has no tokens.
         let next = next.as_ref().filter(|_| story.timeline().locks[lock.index()].nodes == 0);
-        Some(html! {
-            <div class="fl-machine-service">
-                { service(view, lock) }
-                { next.map(|next| counter(view, lock, next[lock.index()])) }
-            </div>
-        })
+        let counter = next.map(|next| counter(view, lock, next[lock.index()]));
+        [service(view, lock)].into_iter().chain(counter).collect()
     })
+}
+
+/// The author's name for the lock, and that it's a lock unless the name says so.
+pub(super) fn title(view: &MachinesContext, lock: LockId) -> String {
+    let lang = view.props.lang;
+    let cast = view.story.cast();
+    let name = without_article(&cast.lock(lock).to_string());
+    let says_nothing = name.chars().count() == 1 || name == "lock";
+    if says_nothing && cast.locks.len() == 1 {
+        words(lang).lock_service.to_owned()
+    } else if name.to_lowercase().contains("lock") || name.contains('锁') {
+        view.story.capitalised(name, lang)
+    } else {
+        words::lock_named(&name, lang)
+    }
 }
 
 fn service(view: &MachinesContext, lock: LockId) -> Html {
     let lang = view.props.lang;
     let cast = view.story.cast();
-    let mut title = words(lang).lock_service.to_owned();
-    let name = without_article(&cast.lock(lock).to_string());
-    // A lone `L` or `lock` would add nothing.
-    if cast.locks.len() > 1 || (name.chars().count() > 1 && name != "lock") {
-        title = format!("{title} · {name}");
-    }
-
+    let title = title(view, lock);
     let grant = view.taps.moment().grant(lock);
     let (state, detail) = match grant {
         Some(grant) => {
@@ -59,6 +64,7 @@ fn service(view: &MachinesContext, lock: LockId) -> Html {
             <b data-colour={colour.clone()}>{ state }</b>
             <svg data-colour={colour} aria-hidden="true"><rect width={format!("{percent}%")} height="100%" /></svg>
             <small>{ detail }</small>
+            { sheet::opener(view, Place::Lock(lock)) }
         </div>
     }
 }
@@ -85,9 +91,7 @@ fn why_free(view: &MachinesContext, lock: LockId) -> String {
     };
     let time = view.story.spell(event.at);
     match event.kind {
-        EventKind::LeaseExpired { client, .. } => {
-            words::expired_at(&view.worker_name(client), &time, lang)
-        }
+        EventKind::LeaseExpired { .. } => words::expired_at(&time, lang),
         _ => words::freed_at(&time, lang),
     }
 }
@@ -98,7 +102,7 @@ fn counter(view: &MachinesContext, lock: LockId, next: Option<Token>) -> Html {
     let (value, detail) = match (timeline.locks[lock.index()].tokens.value, next) {
         (TokenSource::Uuid, _) => ("UUID".to_owned(), words.uuid),
         (TokenSource::ClientTime, _) => (words.clock.to_owned(), words.client_time),
-        (_, Some(next)) => (token_text(next, timeline), words.comes_next),
+        (_, Some(next)) => (token_text(next, timeline), ""),
         (_, None) => ("–".to_owned(), words.used_up),
     };
     html! {

@@ -1,19 +1,22 @@
-//! The three machines at one point of a run, with a box for each worker and buttons that add steps.
+//! The board: the three machines at one point of a run, its picture, and a row for each worker with buttons that add steps.
 //!
-//! The lab and `islands/machines` show [`Machines`]. Each owns its text, and changes it when a [`MachinesRequest`] comes.
-//! What a tap does to a text is in `fencelab::edit::taps`.
+//! The lab and `board/` show [`Machines`]. Each owns its text, and changes it when a tap comes. What a tap does to a
+//! text is in `fencelab::edit::taps`.
 
 mod ahead;
+mod labels;
 mod lock;
+mod picture;
+mod rules;
 mod sentence;
+mod sheet;
 mod store;
 mod token;
-mod version;
 pub mod words;
 mod worker;
 
 pub use ahead::ShownStory;
-pub use version::Version;
+pub use sheet::setting;
 
 use crate::ui::{
     list::{each, part},
@@ -25,6 +28,7 @@ use fencelab::{
     sim::{Event, EventKind, Place},
     store::Policy,
     time::Ms,
+    timeline::Parsed,
     wording::Lang,
 };
 use fencelab_diagram::{
@@ -32,18 +36,10 @@ use fencelab_diagram::{
     story::{Story, lanes_of},
 };
 use fencelab_lesson::has_tokens;
-use std::{cell::RefCell, rc::Rc};
+use picture::Picture;
+use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 use words::words;
 use yew::prelude::*;
-
-/// What the reader asks of the text.
-#[derive(Clone, PartialEq, Debug)]
-pub enum MachinesRequest {
-    /// Adds a step.
-    Tap(Tap),
-    /// Changes what a store checks.
-    SetPolicy(StoreId, Policy),
-}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MachinesProps {
@@ -54,6 +50,12 @@ pub struct MachinesProps {
     /// The author's names and rules.
     #[prop_or_default]
     pub setup: Rc<Setup>,
+    /// A wide lab has its own picture.
+    pub has_picture: bool,
+    /// Whether the stores' rules are in sight. Otherwise, they're among a store's settings.
+    pub has_switches: bool,
+    /// Whether it offers rarer steps, faults, settings and further workers. A task needs none of those.
+    pub has_more: bool,
     /// Takes the place of the sentence, and says why no button works.
     #[prop_or_default]
     pub obstacle: Option<AttrValue>,
@@ -61,51 +63,68 @@ pub struct MachinesProps {
     #[prop_or_default]
     pub is_playing: bool,
     /// `None` in a static view.
-    pub on_request: Option<Callback<MachinesRequest>>,
+    pub on_tap: Option<Callback<Tap>>,
 }
 
-/// The boxes, the clock, and the sentence about the last step.
+/// The sentence about the last step, the boxes, the picture, the workers and the clock.
 #[component]
 pub fn Machines(props: &MachinesProps) -> Html {
-    let on_tap = props.on_request.clone().unwrap_or_default().reform(MachinesRequest::Tap);
+    let on_tap = props.on_tap.clone().unwrap_or_default();
     let (shown, on_tap) = ahead::use_ahead(&props.shown, &props.setup, on_tap);
     let story = &*shown.story;
     let past = shown.position.past(&story.run);
     let switched_at = use_mut_ref(|| None);
+    let open_sheet = use_state_eq(|| None);
+    let last_checks = rules::use_last_checks(story.timeline());
     let view = MachinesContext {
         props,
         story,
+        typed: &shown.typed,
         now: shown.position.at,
         taps: shown.taps(),
         on_tap,
         past,
         step: latest_step(past, shown.position.at),
         switched_at,
+        open_sheet,
+        last_checks,
         has_tokens: has_tokens(story.timeline()),
     };
     let root = use_node_ref();
+    let worker_list = use_node_ref();
     token::use_travel(&root);
-    let checks = store::use_checks(story.timeline());
+    sheet::use_focus(&root, *view.open_sheet);
+    worker::use_newest_in_view(&worker_list, view.taps.workers().len());
 
     let (lanes, lacks_lanes) = lanes_of(story.timeline(), &story.run);
+    let sheet = sheet::view(&view);
+    let inert = sheet.is_some();
+    // The picture follows the owner's story, so that the boxes needn't wait for it.
+    let picture = props.has_picture.then(|| {
+        html! { <Picture lang={props.lang} shown={props.shown.clone()} /> }
+    });
     translatable(html! {
         <div class="fl-machines" ref={root} role="group" aria-label={words(props.lang).machines}>
             <div class="fl-machine-grid">
                 { sentence::view(&view) }
-                { clock(&view) }
-                <div class="fl-machine-locks">{ each(lock::boxes(&view, &lanes)) }</div>
-                <div class="fl-machine-workers">{ each(worker::boxes(&view)) }</div>
-                <div class="fl-machine-stores">{ each(store::boxes(&view, &lanes, &checks)) }</div>
+                <div class="fl-machine-boxes">{ each(lock::boxes(&view, &lanes).chain(store::boxes(&view, &lanes))) }</div>
+                <div class="fl-machine-switches">{ props.has_switches.then(|| rules::switches(&view)) }</div>
+                <div class="fl-machine-room">{ picture }</div>
+                <div class="fl-machine-workers" ref={worker_list} {inert}>{ each(worker::rows(&view)) }</div>
+                <div class="fl-machine-clock" role="group" aria-label={words(props.lang).time} {inert}>{ clock(&view) }</div>
+                <div class="fl-machine-sheet-part">{ sheet }</div>
             </div>
             { part(lacks_lanes, props.lang) }
         </div>
     })
 }
 
-/// What each box is drawn from.
+/// What each part of the board is drawn from.
 struct MachinesContext<'a> {
     props: &'a MachinesProps,
     story: &'a Story,
+    /// The story's text, with its own names.
+    typed: &'a Parsed,
     now: Ms,
     taps: Taps<'a>,
     on_tap: Callback<Tap>,
@@ -115,6 +134,9 @@ struct MachinesContext<'a> {
     step: Option<&'a Event>,
     /// The time at which the reader has switched a rule, until the next tap.
     switched_at: Rc<RefCell<Option<Ms>>>,
+    /// The worker or the box whose further buttons are shown.
+    open_sheet: UseStateHandle<Option<Place>>,
+    last_checks: BTreeMap<StoreId, Policy>,
     has_tokens: bool,
 }
 
@@ -137,20 +159,26 @@ impl MachinesContext<'_> {
         fencelab::printable::visible(given.map_or(typed, |(_, given)| given))
     }
 
-    fn on_request(&self) -> Option<&Callback<MachinesRequest>> {
-        self.props.on_request.as_ref().filter(|_| self.props.obstacle.is_none())
+    /// Whether the story is the text's own. A program decides its own steps.
+    fn has_buttons(&self) -> bool {
+        !self.story.is_of_other_text()
+    }
+
+    fn takes_taps(&self) -> bool {
+        self.has_buttons() && self.props.on_tap.is_some() && self.props.obstacle.is_none()
     }
 
     /// A button that isn't allowed only says so. If it were disabled, it would drop the keyboard's focus.
     fn button(&self, name: &'static str, label: String, spoken: Option<String>, tap: Tap) -> Html {
-        // A program decides its own steps.
-        if self.story.is_of_other_text() {
+        if !self.has_buttons() {
             return html! { <span /> };
         }
-        let is_allowed = self.on_request().is_some() && self.taps.allows(&tap);
+        let is_allowed = self.takes_taps() && self.taps.allows(&tap);
         let switched_at = self.switched_at.clone();
+        let open_sheet = self.open_sheet.setter();
         let on_tap = self.on_tap.reform(move |_| {
             switched_at.take();
+            open_sheet.set(None);
             tap.clone()
         });
         let onclick = is_allowed.then_some(on_tap);
@@ -172,13 +200,18 @@ fn latest_step(past: &[Event], now: Ms) -> Option<&Event> {
 fn clock(view: &MachinesContext) -> Html {
     let words = words(view.props.lang);
     let has_locks = !view.story.timeline().locks.is_empty();
+    let add_worker = view.props.has_more.then(|| {
+        let spoken = Some(words.add_worker_spoken.to_owned());
+        view.button("add-worker", words.add_worker.to_owned(), spoken, Tap::AddWorker)
+    });
     let until_expiry = has_locks
         .then(|| view.button("expire", words.until_expiry.to_owned(), None, Tap::UntilExpiry));
     html! {
-        <div class="fl-machine-clock" role="group" aria-label={words.time}>
+        <>
             <b>{ view.story.spell(view.now) }</b>
+            <span>{ add_worker }</span>
             { view.button("wait", words.one_second.to_owned(), None, Tap::Wait) }
             { until_expiry }
-        </div>
+        </>
     }
 }

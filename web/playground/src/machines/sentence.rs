@@ -3,13 +3,21 @@
 use super::{MachinesContext, words};
 use crate::ui::phrases::in_phrases;
 use fencelab::{
+    ids::ClientId,
     sim::{Event, EventKind, Request},
     store::{Policy, Reason},
+    time::Ms,
     verdict::{Impact, Property},
     wording,
 };
-use fencelab_diagram::story::{overwritten_write, policy, token_text, violation_by};
+use fencelab_diagram::{
+    layout::text_width,
+    story::{overwritten_write, policy, token_text, violation_by},
+};
 use yew::prelude::*;
+
+/// A longer sentence gets smaller type, to fit its two lines on a phone.
+const TWO_LINES_EMS: f64 = 46.0;
 
 pub(super) fn view(view: &MachinesContext) -> Html {
     let props = view.props;
@@ -25,9 +33,11 @@ pub(super) fn view(view: &MachinesContext) -> Html {
     }
     // With the time, a screen reader also tells the same sentence twice in a row.
     let time = format!("{}: ", view.story.spell(view.now));
+    let is_long = text_width(&sentence, 1.0) > TWO_LINES_EMS;
     let live = if props.is_playing { "off" } else { "polite" };
     html! {
-        <p class="fl-machine-sentence" aria-live={live} aria-atomic="true" data-impact={impact.as_text()}>
+        <p class="fl-machine-sentence" aria-live={live} aria-atomic="true" data-impact={impact.as_text()}
+            data-long={is_long.then_some("")}>
             <span class="fl-said">{ time }</span>
             <span>{ in_phrases(&sentence) }</span>
         </p>
@@ -36,16 +46,16 @@ pub(super) fn view(view: &MachinesContext) -> Html {
 
 fn without_event(view: &MachinesContext) -> &'static str {
     let words = words(view.props.lang);
-    if view.story.timeline().lines.is_empty() { words.nothing_yet } else { words.time_passes }
+    let is_new = view.story.timeline().lines.is_empty() && view.now == Ms::ZERO;
+    if is_new { words.nothing_yet } else { words.time_passes }
 }
 
 fn of_event(view: &MachinesContext, event: &Event) -> (String, Impact) {
     let story = view.story;
     let lang = view.props.lang;
     let own = match &event.kind {
-        // The core's sentence tells when the pause ends, which is up to the reader here.
-        EventKind::Paused { client, .. } => {
-            Some((words::is_paused(&view.worker_name(*client), lang), Impact::Nothing))
+        EventKind::BeliefEnded { client, told: false, .. } if has_just_woken(view, *client) => {
+            Some((words::wakes_too_late(&view.worker_name(*client), lang), Impact::Nothing))
         }
         EventKind::WriteAccepted { request } => of_bad_write(view, event, request),
         EventKind::WriteRejected { request, reason: Reason::Stale { seen } } => {
@@ -68,8 +78,26 @@ fn of_event(view: &MachinesContext, event: &Event) -> (String, Impact) {
         Some((sentence, Impact::Harm)) => (sentence, Impact::Harm),
         _ if is_worst => (story.sentence(lang), Impact::Harm),
         Some(own) => own,
-        None if view.has_tokens => (story.event_sentence(event, lang), Impact::Nothing),
-        None => (wording::event_without_tokens(event, story.cast(), lang), Impact::Nothing),
+        None => (plain_sentence(view, event), Impact::Nothing),
+    }
+}
+
+fn has_just_woken(view: &MachinesContext, worker: ClientId) -> bool {
+    let mut of_now = view.past.iter().rev().take_while(|event| event.at == view.now);
+    of_now.any(|event| event.kind == EventKind::Resumed { client: worker })
+}
+
+/// The core's sentence. An author may have named the only lock after its service, which no worker gets.
+fn plain_sentence(view: &MachinesContext, event: &Event) -> String {
+    let lang = view.props.lang;
+    let mut cast = view.story.cast().clone();
+    if let [name] = &mut cast.locks[..] {
+        words(lang).the_lock.clone_into(name);
+    }
+    if view.has_tokens {
+        view.story.with_uuids(wording::event(event, &cast, lang))
+    } else {
+        wording::event_without_tokens(event, &cast, lang)
     }
 }
 

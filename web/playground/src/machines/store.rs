@@ -1,7 +1,7 @@
-//! A store's box: each row's value and highest token, and the switch for what the store checks.
+//! A store's box: each row's value and highest token.
 
 use super::{
-    MachinesContext, MachinesRequest,
+    MachinesContext, sheet,
     token::{self, Arrival, worker_place},
     words,
 };
@@ -10,40 +10,25 @@ use fencelab::{
     ids::{RowId, StoreId, Value},
     sim::{Change, Event, EventKind, Moment, Place},
     store::{Policy, Row},
-    timeline::ast::Timeline,
-    wording,
 };
 use fencelab_diagram::{
     paint::colour_in,
     story::{Lane, policy, token_text, without_article},
-    words as diagram_words,
 };
-use std::collections::BTreeMap;
 use yew::prelude::*;
-
-/// The last check that each store has had. A reader who has switched it off can switch it on again.
-#[hook]
-pub(super) fn use_checks(timeline: &Timeline) -> BTreeMap<StoreId, Policy> {
-    let checks = use_mut_ref(BTreeMap::new);
-    let policies = (0..).map(StoreId).zip(timeline.stores.iter().map(|spec| spec.policy.value));
-    let mut checks = checks.borrow_mut();
-    checks.extend(policies.filter(|(_, policy)| *policy != Policy::Any));
-    checks.clone()
-}
 
 pub(super) fn boxes<'a>(
     view: &'a MachinesContext,
     lanes: &'a [Lane],
-    checks: &'a BTreeMap<StoreId, Policy>,
 ) -> impl Iterator<Item = Html> {
     let stores = (0..).map(StoreId).take(view.story.timeline().stores.len());
     stores.filter_map(move |store| {
         let rows = rows(view, store, lanes);
-        (!rows.is_empty()).then(|| store_box(view, store, &rows, checks.get(&store).copied()))
+        (!rows.is_empty()).then(|| store_box(view, store, &rows))
     })
 }
 
-/// The rows that the store declares, or else those in the picture. A row that appeared with its first write would move the switch.
+/// The rows that the store declares, or else those in the picture. A row that appeared with its first write would move the buttons.
 fn rows(view: &MachinesContext, store: StoreId, lanes: &[Lane]) -> Vec<RowId> {
     let drawn = lanes.iter().filter_map(|lane| match *lane {
         Lane::Row(own, row) if own == store => Some(row),
@@ -53,24 +38,23 @@ fn rows(view: &MachinesContext, store: StoreId, lanes: &[Lane]) -> Vec<RowId> {
     declared.unwrap_or_else(|| drawn.collect())
 }
 
-fn store_box(
-    view: &MachinesContext,
-    store: StoreId,
-    rows: &[RowId],
-    check: Option<Policy>,
-) -> Html {
+pub(super) fn title(view: &MachinesContext, store: StoreId) -> String {
     let name = without_article(&view.story.cast().store(store).to_string());
-    let title = if name.len() == 1 {
+    if name.len() == 1 {
         words::store_named(&name, view.props.lang)
     } else {
         view.story.capitalised(name, view.props.lang)
-    };
+    }
+}
+
+fn store_box(view: &MachinesContext, store: StoreId, rows: &[RowId]) -> Html {
+    let title = title(view, store);
     let rows = rows.iter().map(|row| row_view(view, store, *row));
     html! {
         <div class="fl-machine fl-machine-store" role="group" aria-label={title.clone()} data-changed={view.changed(Place::Store(store))}>
             <small aria-hidden="true">{ title }</small>
             <div>{ each(rows) }</div>
-            { switch(view, store, &rules(view, store, check)) }
+            { sheet::opener(view, Place::Store(store)) }
         </div>
     }
 }
@@ -88,18 +72,21 @@ fn row_view(view: &MachinesContext, store: StoreId, row: RowId) -> Html {
     let replaced = step
         .and_then(|event| value_before(view, event, store, row))
         .filter(|old| Some(*old) != state.value);
-    let replaced = replaced.map(
-        |old| html! { <s><span class="fl-said">{ words.before }</span>{ cast.value(old) }</s> },
-    );
+    // A phone has room for only one of the two. A store that checks nothing has nothing to say about its memory.
+    let detail = match replaced.filter(|_| policy(view.story.timeline(), store) == Policy::Any) {
+        Some(old) => {
+            html! { <s><span class="fl-said">{ words.before }</span>{ cast.value(old) }</s> }
+        }
+        None => html! { <span>{ memory(view, store, state) }</span> },
+    };
     html! {
         <p>
             <span>
                 <span>{ name.unwrap_or_default() }</span>
                 <b data-colour={writer_colour(view, store, state)}>{ value }</b>
-                { replaced }
             </span>
             <span>
-                <small>{ memory(view, store, state) }</small>
+                <small>{ detail }</small>
                 <span>{ step.and_then(|event| arriving_token(view, event)) }</span>
             </span>
         </p>
@@ -160,53 +147,4 @@ fn arriving_token(view: &MachinesContext, event: &Event) -> Option<Html> {
     };
     let arrival = Arrival { from: worker_place(write.client), event };
     Some(token::view(content, colour_in(view.story.cast(), write.client), Some(arrival)))
-}
-
-/// The author's rules, or else no check and the one that fits the story.
-fn rules(view: &MachinesContext, store: StoreId, last_check: Option<Policy>) -> Vec<Policy> {
-    let setup = &view.props.setup;
-    let timeline = view.story.timeline();
-    if let Some(given) =
-        setup.accepts.as_ref().filter(|_| setup.store.unwrap_or(StoreId(0)) == store)
-    {
-        return given.clone();
-    }
-    let has_counter = timeline.locks.iter().any(|lock| lock.nodes == 0);
-    let fitting = if has_counter {
-        Some(Policy::GreaterOrEqual)
-    } else {
-        view.taps.needs_reads().then_some(Policy::Version)
-    };
-    last_check.or(fitting).map(|check| vec![Policy::Any, check]).unwrap_or_default()
-}
-
-fn switch(view: &MachinesContext, store: StoreId, rules: &[Policy]) -> Html {
-    if rules.is_empty() {
-        return html! { <div /> };
-    }
-    let lang = view.props.lang;
-    // As in a figure, a rule gets its formula only where `>` has to be told from `≥`.
-    let has_both_fences =
-        rules.contains(&Policy::Greater) && rules.contains(&Policy::GreaterOrEqual);
-    let label = if has_both_fences { wording::policy } else { diagram_words::policy };
-    let group = format!("{}-machine-{}", view.props.id, store.0);
-    let choices = rules.iter().map(|&rule| {
-        let switched_at = view.switched_at.clone();
-        let now = view.now;
-        let onchange = view.on_request().map(|callback| {
-            callback.reform(move |_| {
-                switched_at.replace(Some(now));
-                MachinesRequest::SetPolicy(store, rule)
-            })
-        });
-        html! {
-            <label>
-                <input type="radio" name={group.clone()} value={rule.as_text()} checked={policy(view.story.timeline(), store) == rule}
-                    disabled={onchange.is_none()} {onchange} />
-                <span>{ label(rule, lang) }</span>
-            </label>
-        }
-    });
-    let legend = diagram_words::checks(&view.story.cast().store(store).to_string(), lang);
-    html! { <div class="fl-machine-rules" role="radiogroup" aria-label={legend}>{ each(choices) }</div> }
 }

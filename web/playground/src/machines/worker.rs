@@ -1,7 +1,9 @@
-//! A worker's box: its token, what it believes, and its buttons.
+//! A worker's row: its token, what it believes, and its buttons.
 
 use super::{
     MachinesContext,
+    labels::{self, lock_name},
+    sheet,
     token::{self, Arrival, counter_place, worker_place},
     words,
 };
@@ -9,7 +11,7 @@ use crate::ui::list::each;
 use fencelab::{
     client::Belief,
     edit::taps::{Tap, WorkerAction},
-    ids::{Cast, ClientId, LockId, RowId, StoreId},
+    ids::{Cast, ClientId, LockId},
     pick,
     sim::{Event, EventKind, Place, Request},
 };
@@ -17,15 +19,36 @@ use fencelab_diagram::{
     paint::colour_in,
     story::{token_text, without_article},
 };
+use web_sys::Element;
 use yew::prelude::*;
 
 /// The picture has lanes for as many.
-const WORKERS_MAX: usize = 100;
+pub(super) const WORKERS_MAX: usize = 100;
 
-pub(super) fn boxes(view: &MachinesContext) -> impl Iterator<Item = Html> {
+/// Scrolls the list to a worker that has just joined.
+#[hook]
+pub(super) fn use_newest_in_view(list: &NodeRef, count: usize) {
+    let list = list.clone();
+    let last_count = use_mut_ref(|| count);
+    use_effect_with(count, move |count| {
+        let has_joined = *count == last_count.replace(*count) + 1;
+        if let Some(list) = list.cast::<Element>().filter(|_| has_joined) {
+            list.set_scroll_top(list.scroll_height());
+        }
+    });
+}
+
+pub(super) fn rows(view: &MachinesContext) -> impl Iterator<Item = Html> {
     let names = view.taps.workers();
     let mut workers: Vec<ClientId> =
         (0..).map(ClientId).take(names.len().min(WORKERS_MAX)).collect();
+    // A letter that the board has made up wouldn't fit beside the author's names.
+    let is_renamed = |worker: &ClientId| view.worker_name(*worker) != names[worker.index()];
+    if workers.iter().any(is_renamed) {
+        workers.retain(|worker| {
+            is_renamed(worker) || worker.index() < view.story.cast().clients.len()
+        });
+    }
     // Ids follow the text, so B would otherwise take A's place by moving first.
     if names.iter().all(|name| name.len() == 1) {
         workers.sort_by_key(|worker| &names[worker.index()]);
@@ -33,26 +56,27 @@ pub(super) fn boxes(view: &MachinesContext) -> impl Iterator<Item = Html> {
     let mut clients = view.story.cast().clients.clone();
     clients.extend_from_slice(&names[clients.len()..]);
     let cast = Cast { clients, ..Cast::default() };
-    workers.into_iter().map(move |worker| worker_box(view, worker, colour_in(&cast, worker)))
+    workers.into_iter().map(move |worker| row(view, worker, colour_in(&cast, worker)))
 }
 
-fn worker_box(view: &MachinesContext, worker: ClientId, colour: u32) -> Html {
-    let name = without_article(&view.worker_name(worker));
+pub(super) fn title(view: &MachinesContext, worker: ClientId) -> String {
+    without_article(&view.worker_name(worker))
+}
+
+fn row(view: &MachinesContext, worker: ClientId, colour: u32) -> Html {
+    let name = title(view, worker);
     let moment = view.taps.moment();
     let is_away = moment.paused_until(worker).or(moment.crashed_until(worker)).is_some();
-    let actions = view.taps.actions(worker);
-    let has_several_rows =
-        actions.iter().filter(|action| matches!(action, WorkerAction::Write(..))).count() > 1;
-    let buttons = actions.into_iter().map(|action| button(view, worker, action, has_several_rows));
+    let buttons = view.taps.actions(worker).into_iter().map(|action| button(view, worker, action));
     html! {
         <div class="fl-machine-worker" role="group" aria-label={name.clone()} data-colour={colour.to_string()}
             data-away={is_away.then_some("")} data-changed={view.changed(Place::Client(worker))}>
             <p>
                 <b aria-hidden="true">{ name }</b>
                 <span data-place={worker_place(worker)}>{ each(tokens(view, worker, colour)) }</span>
+                <small>{ state(view, worker) }</small>
             </p>
-            <small>{ state(view, worker) }</small>
-            <div>{ each(buttons) }</div>
+            <div>{ each(buttons.chain(sheet::opener(view, Place::Client(worker)))) }</div>
         </div>
     }
 }
@@ -79,10 +103,6 @@ fn tokens(view: &MachinesContext, worker: ClientId, colour: u32) -> impl Iterato
     })
 }
 
-fn lock_name(view: &MachinesContext, lock: LockId) -> String {
-    without_article(&view.story.cast().lock(lock).to_string())
-}
-
 /// What the worker has last heard, or else what it believes.
 fn state(view: &MachinesContext, worker: ClientId) -> String {
     let words = words(view.props.lang);
@@ -93,6 +113,9 @@ fn state(view: &MachinesContext, worker: ClientId) -> String {
     if moment.paused_until(worker).is_some() {
         let is_sure = beliefs(view, worker).any(|(_, belief)| belief.holds);
         return if is_sure { words.paused_and_sure } else { words.paused }.to_owned();
+    }
+    if view.taps.is_cut_off(worker) {
+        return words.cut_off.to_owned();
     }
     last_answer(view, worker).unwrap_or_else(|| belief(view, worker))
 }
@@ -133,6 +156,7 @@ fn belief(view: &MachinesContext, worker: ClientId) -> String {
         [] if beliefs(view, worker).any(|(lock, belief)| is_true(lock, belief)) => {
             words.wrongly_doubts
         }
+        [] if has_outlived_lease(view, worker) => words.past_lease,
         [] if beliefs(view, worker).next().is_some() => words.knows_of_loss,
         [] if view.has_tokens => words.no_lock_or_token,
         [] => words.no_lock,
@@ -150,56 +174,23 @@ fn belief(view: &MachinesContext, worker: ClientId) -> String {
     sentence.to_owned()
 }
 
-fn button(
-    view: &MachinesContext,
-    worker: ClientId,
-    action: WorkerAction,
-    has_several_rows: bool,
-) -> Html {
-    let lang = view.props.lang;
-    let words = words(lang);
-    let with_lock = |label: &str, lock| {
-        let has_several_locks = view.story.cast().locks.len() > 1;
-        if has_several_locks {
-            words::with_name(label, &lock_name(view, lock), lang)
-        } else {
-            label.to_owned()
+/// Whether the worker's last belief ended by its own clock. Nobody has told it, and nothing keeps it from writing.
+fn has_outlived_lease(view: &MachinesContext, worker: ClientId) -> bool {
+    let latest = view.past.iter().rev().find_map(|event| match event.kind {
+        EventKind::BeliefEnded { client, told, .. } if client == worker => Some(!told),
+        EventKind::Granted { client, .. } | EventKind::Crashed { client, .. }
+            if client == worker =>
+        {
+            Some(false)
         }
-    };
-    let (name, label) = match action {
-        WorkerAction::Acquire(lock) => ("acquire", with_lock(words.acquire, lock)),
-        WorkerAction::Release(lock) => ("release", with_lock(words.release, lock)),
-        WorkerAction::Pause => ("pause", words.pause.to_owned()),
-        WorkerAction::Wake => ("wake", words.wake.to_owned()),
-        WorkerAction::Read(store, row) if has_several_rows => {
-            ("read", words::with_name(words.read, &row_name(view, store, row), lang))
-        }
-        WorkerAction::Read(..) => ("read", words.read.to_owned()),
-        WorkerAction::Write(store, row) => {
-            let value = view.shown_name(&view.taps.value(worker, store, row));
-            if has_several_rows {
-                ("write", words::write_to(&value, &row_name(view, store, row), lang))
-            } else {
-                ("write", words::write(&value, lang))
-            }
-        }
-    };
-    let spoken = words::of_worker(&view.worker_name(worker), &label, lang);
-    view.button(
-        name,
-        label,
-        Some(spoken),
-        Tap::Worker(view.taps.workers()[worker.index()].clone(), action),
-    )
+        _ => None,
+    });
+    latest.unwrap_or(false)
 }
 
-/// As much of a row's name as tells it from the others.
-fn row_name(view: &MachinesContext, store: StoreId, row: RowId) -> String {
-    let cast = view.story.cast();
-    let store = without_article(&cast.store(store).to_string());
-    match (row == RowId::default(), cast.stores.len()) {
-        (true, _) => store,
-        (false, 1) => cast.row(row).to_string(),
-        (false, _) => format!("{store} {}", cast.row(row)),
-    }
+pub(super) fn button(view: &MachinesContext, worker: ClientId, action: WorkerAction) -> Html {
+    let (name, label) = labels::action(view, worker, action);
+    let spoken = words::of_worker(&view.worker_name(worker), &label, view.props.lang);
+    let tap = Tap::Worker(view.taps.workers()[worker.index()].clone(), action);
+    view.button(name, label, Some(spoken), tap)
 }

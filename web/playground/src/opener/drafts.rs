@@ -5,7 +5,8 @@ use super::{
     words::{self, words},
 };
 use crate::ui::{props::from_json, storage::Area};
-use fencelab::wording::Lang;
+use fencelab::{verdict::Impact, wording::Lang};
+use fencelab_diagram::story::Story;
 use fencelab_lesson::record::{KeptText, SqlDraft, Store, key};
 use js_sys::Date;
 use std::{
@@ -17,6 +18,8 @@ use wasm_bindgen::JsValue;
 const DRAFT_ANCHOR: &str = "start=draft/";
 
 const TITLE_CHARS_MAX: usize = 60;
+/// The list runs each draft up to this size, to name it.
+const TOLD_BYTES_MAX: usize = 4_000;
 
 thread_local! {
     /// The texts that [`put_away`] couldn't store. They outlast their editor, but not the page.
@@ -130,7 +133,8 @@ pub fn keys_with(page: LabPage, stored: &str) -> Vec<String> {
 
 /// A key that no draft has yet.
 pub fn new_key(page: LabPage) -> String {
-    let mut time = Date::now();
+    // Native tests have no JavaScript, and so no clock.
+    let mut time = if cfg!(test) { 0.0 } else { Date::now() };
     loop {
         let key = key::draft(page, &time.to_string());
         if Area::Browser.load(&key).is_none() {
@@ -173,7 +177,9 @@ fn draft(page: LabPage, key: &str, stored: &str, lang: Lang) -> Option<ShelfEntr
         LabPage::Timeline => words::draft_of(&date, lang),
         LabPage::Sql => words::sql_draft_of(&date, lang),
     };
-    Some(ShelfEntry { page, ..entry(format!("{DRAFT_ANCHOR}{time}"), title(&text), note, &text) })
+    let story = (page == LabPage::Timeline).then(|| what_happens(&text, lang)).flatten();
+    let title = story.unwrap_or_else(|| title(&text));
+    Some(ShelfEntry { page, ..entry(format!("{DRAFT_ANCHOR}{time}"), title, note, &text) })
 }
 
 /// Figures leave the lessons, and then this list is the only way to such an edit.
@@ -187,6 +193,23 @@ fn entry(anchor: String, title: String, note: String, text: &str) -> ShelfEntry 
     // A draft is found by any of its words.
     let (also, text) = (text.to_owned(), text.to_owned());
     ShelfEntry { page: LabPage::Timeline, anchor, title, note, also, text }
+}
+
+/// The name of a timeline whose author has given it neither a title nor a comment on top: its headline or, if all went
+/// well, its last step.
+fn what_happens(text: &str, lang: Lang) -> Option<String> {
+    if text.len() > TOLD_BYTES_MAX || text.trim_start().starts_with(['#', '/']) {
+        return None;
+    }
+    let story = Story::with_names(text, &[]);
+    if !story.parsed.is_readable() || story.parsed.figure().title.is_some() {
+        return None;
+    }
+    let last_step = story.run.events.iter().rfind(|event| event.line.is_some())?;
+    Some(match story.impact() {
+        Impact::Nothing | Impact::Fine => story.event_sentence(last_step, lang),
+        Impact::Blocked | Impact::Risk | Impact::Harm => story.sentence(lang),
+    })
 }
 
 /// A draft's `title`, or else its first line.
@@ -234,6 +257,22 @@ mod tests {
         assert_eq!(title("\n# 锁过期了\nlock L"), "锁过期了");
         assert_eq!(title("lock Mine\n"), "lock Mine");
         assert_eq!(title("-- My prices\nSELECT 1;"), "My prices");
+    }
+
+    #[test]
+    fn a_timeline_without_a_title_is_called_by_what_happens() {
+        let name = |text: &str| what_happens(text, Lang::En);
+        let lost =
+            "lock L\nstore S\n0s A acquire\n11s B acquire\n12s B write \"b\"\n13s A write \"a\"";
+        assert_eq!(name(lost).as_deref(), Some("A overwrote B's acknowledged write in S."));
+        assert!(
+            name("lock L\nA acquire\nA release").is_some_and(|name| name.starts_with("A releases"))
+        );
+        for named in
+            [format!("title \"Mine\"\n{lost}"), format!("# Mine\n{lost}"), "lock Mine".to_owned()]
+        {
+            assert_eq!(name(&named), None);
+        }
     }
 
     #[test]

@@ -31,7 +31,7 @@ pub enum Input<'a> {
     Focus,
     Blur,
     Key(&'a KeyboardEvent),
-    Click(&'a MouseEvent),
+    Click,
 }
 
 /// Gets each input once for each target that it happens in, the innermost first.
@@ -128,7 +128,7 @@ const EVENTS: [(Kind, Read); 9] = [
     (|| ListenerKind::onfocusin, |_| Input::Focus),
     (|| ListenerKind::onfocusout, |_| Input::Blur),
     (|| ListenerKind::onkeydown, |event| Input::Key(event.unchecked_ref())),
-    (|| ListenerKind::onclick, |event| Input::Click(event.unchecked_ref())),
+    (|| ListenerKind::onclick, |_| Input::Click),
 ];
 
 struct WrapperListener {

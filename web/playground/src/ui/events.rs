@@ -136,6 +136,9 @@ pub struct SharedState {
     #[serde(with = "preserve", skip_serializing_if = "JsValue::is_undefined")]
     #[cfg_attr(feature = "typescript", ts(type = "unknown"))]
     pub assumptions: JsValue,
+    /// The order of the text's events that the picture shows, as a timeline.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub example: Option<String>,
 }
 
 /// Asks for a link, a snippet or a file.

@@ -1,8 +1,12 @@
 //! The browser's storage. If it is blocked or full, everything still works, but nothing is saved.
 //! [`fencelab_lesson::record`] says what is stored there.
 
-use fencelab_lesson::{record::Store, review::Memory};
-use web_sys::Storage;
+#[cfg(test)]
+mod in_memory;
+
+#[cfg(not(test))]
+use fencelab_lesson::record::Store;
+use fencelab_lesson::review::Memory;
 
 /// Who sees what is saved.
 #[derive(Clone, Copy)]
@@ -13,8 +17,9 @@ pub enum Area {
     Tab,
 }
 
+#[cfg(not(test))]
 impl Area {
-    fn storage(self) -> Option<Storage> {
+    fn storage(self) -> Option<web_sys::Storage> {
         // Outside a browser, where islands are rendered to HTML, asking for the window panics.
         if cfg!(not(target_arch = "wasm32")) {
             return None;
@@ -38,6 +43,7 @@ impl Area {
     }
 }
 
+#[cfg(not(test))]
 impl Store for Area {
     fn load(&self, key: &str) -> Option<String> {
         self.storage()?.get_item(key).ok().flatten()

@@ -75,11 +75,8 @@ fencelab_lesson::texts! {
             zh: "按空格键选中，再按←→移动；按?看全部按键。",
             en: "Press Space to pick it up, then ← → to move it. Press ? for all keys.",
         },
-        add_to = { zh: "添加到", en: "Add to " },
-        at_moment = { zh: "时刻", en: "at" },
         duplicate = { zh: "复制这一行", en: "Duplicate" },
         delete = { zh: "删除", en: "Delete" },
-        close = { zh: "取消", en: "Cancel" },
         pin = { zh: "比较", en: "Compare" },
         unpin = { zh: "取消比较", en: "Stop comparing" },
         pinned = { zh: "之前：", en: "Before:" },
@@ -103,7 +100,6 @@ fencelab_lesson::texts! {
                 ("空格", "选中可移动的事件；←→移动0.1秒，加Shift移动1秒，Home、End移到极限"),
                 ("回车", "放下；没有选中时，输入数值"),
                 ("Esc", "取消移动"),
-                ("A", "在这里添加一行"),
                 ("D", "复制这一行"),
                 ("Delete", "删除这一行"),
                 ("Ctrl+Z", "撤销；加Shift重做"),
@@ -119,7 +115,6 @@ fencelab_lesson::texts! {
                 ),
                 ("Enter", "drop it; with nothing picked up, edit its number"),
                 ("Esc", "cancel the move"),
-                ("A", "add a line here"),
                 ("D", "duplicate the line"),
                 ("Delete", "delete the line"),
                 ("Ctrl+Z", "undo; with Shift, redo"),
@@ -152,8 +147,6 @@ fencelab_lesson::texts! {
         more = { zh: "更多工具", en: "More tools" },
         link = { zh: "复制链接", en: "Copy link" },
         explore = { zh: "试遍所有顺序", en: "Try every order" },
-        add_step = { zh: "加一步", en: "Add a step" },
-        who = { zh: "谁", en: "Who" },
         no_steps = { zh: "还没有步骤。", en: "No steps yet." },
         steps_are_fixed = {
             zh: "这是带if的程序的一次运行，步骤已经固定。改了设置以后，程序可能走另一个分支，所以这里的结果不能代表它。",
@@ -182,9 +175,11 @@ fencelab_lesson::texts! {
         leave_example = { zh: "返回我的时间线", en: "Back to my run" },
         show_in_turn = { zh: "看正常情况", en: "See a normal run" },
         shares_example = {
-            zh: "图中是找到的那种顺序，图片和要粘贴的代码也是它。链接和.tl文件里是你的文本。",
-            en: "Pictures and code will show the order that was found, as the picture does now. The link and the .tl file have your own text.",
+            zh: "图中是找到的那种顺序，链接、图片和要粘贴的代码显示的也是它。.tl文件里是你的文本。",
+            en: "The link, pictures and code will show the order that was found, as the picture does now. The .tl file has your own text.",
         },
+        example_of_link = { zh: "链接里的那种顺序", en: "The order in the link" },
+        events = { zh: "经过", en: "Events" },
         take_example = { zh: "编辑图里的这个顺序", en: "Edit the order in the picture" },
         see_sql = { zh: "看对应的SQL", en: "See it in SQL" },
         case_is_edited = {
@@ -193,7 +188,7 @@ fencelab_lesson::texts! {
         },
         below_picture = { zh: "图下面显示什么", en: "What's below the picture" },
         /// In the order of `crate::islands::lab::Panel`.
-        panels: [&'static str; 4] = { zh: ["动手", "修改", "文本", "经过"], en: ["Machines", "Change", "Text", "Events"] },
+        panels: [&'static str; 3] = { zh: ["动手", "修改", "文本"], en: ["Play by hand", "Change", "Text"] },
         /// The verdicts, the settings and the keys.
         more_titles: [&'static str; 3] = {
             zh: ["判定结果", "设置", "按键与图例"],

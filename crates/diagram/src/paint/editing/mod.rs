@@ -1,11 +1,10 @@
-//! What only an editor's picture has: stops, a free spot, highlighted causes, and the playhead.
+//! What only an editor's picture has: stops, highlighted causes, and the playhead.
 
 pub mod path;
 pub mod playhead;
-pub mod spot;
 pub mod stops;
 
-use crate::story::{HandleId, Lane, StopId};
+use crate::story::{HandleId, StopId};
 use fencelab::{time::Ms, verdict::Property};
 
 /// The editor state that the diagram draws.
@@ -16,8 +15,6 @@ pub struct Controls {
     pub held: Option<HandleId>,
     /// The time that the handle has snapped to.
     pub snapped: Option<Ms>,
-    /// The selected free spot.
-    pub spot: Option<Spot>,
     /// The time of the playhead; `None` is the end.
     pub stand: Option<Ms>,
     /// The property whose blamed events the reader has highlighted.
@@ -31,13 +28,4 @@ impl Controls {
     pub(super) fn holds(&self, id: StopId) -> bool {
         self.held.is_some_and(|held| StopId::Handle(held) == id)
     }
-}
-
-/// A free spot in a lane, where a statement can be added.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Spot {
-    /// The lane.
-    pub lane: Lane,
-    /// The time.
-    pub at: Ms,
 }

@@ -94,6 +94,9 @@ pub fn pause(pause: &PauseSpan, length: &str, loses_lock: bool, lang: Lang) -> V
         }
         return vec![say!(lang, zh: "崩溃{length}", en: "down for {length}"), short];
     }
+    if pause.until == Ms::MAX {
+        return vec![say!(lang, zh: "暂停", en: "paused")];
+    }
     let mut texts = Vec::new();
     if loses_lock {
         texts.push(say!(lang, zh: "暂停{length}，不知道锁已到期", en: "paused {length}, unaware that the lock expired"));

@@ -4,10 +4,7 @@ use crate::explorer::Example;
 use fencelab::{
     edit::taps::Tap, ids::StoreId, store::Policy, time::Ms, timeline::Edit, verdict::Property,
 };
-use fencelab_diagram::{
-    paint::Spot,
-    story::{HandleId, StopId, Way},
-};
+use fencelab_diagram::story::{HandleId, StopId, Way};
 
 /// One action.
 #[derive(Clone, PartialEq, Debug)]
@@ -18,7 +15,7 @@ pub enum Action {
     Apply(Edit),
     /// Sets the policy of a store.
     SetPolicy(StoreId, Policy),
-    /// Adds a step with a button of the three machines.
+    /// Does what a button of the board says.
     Tap(Tap),
     /// Deletes all steps.
     StartOver,
@@ -53,10 +50,8 @@ pub enum Action {
     SelectLine(u32),
     /// Selects the next stop in this direction.
     Walk(Way),
-    /// Selects a free spot in a lane, where a statement can be added.
-    Spot(Option<Spot>),
-    /// Adds a statement at that spot.
-    Add(String),
+    /// Changes nothing, but has the focus move where it is wanted.
+    Redraw,
     /// Deletes the line of the selected stop.
     Delete,
     /// Duplicates the line of the selected stop, one second later.

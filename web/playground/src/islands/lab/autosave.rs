@@ -50,7 +50,7 @@ pub fn first_model(props: &LabProps) -> Model {
         return figure.model(&props.text);
     }
     if let Some(opened) = &props.opened {
-        return opened.model(&props.text);
+        return opened.model(&props.text, props.lang);
     }
 
     let KeptText { text, replaced } = match Home::of(props) {
@@ -69,7 +69,7 @@ pub struct Autosave {
     last: RefCell<LastSave>,
     /// The reader's version of a figure when the editor was opened or last reset. It stays while the page's text is shown.
     version_to_keep: RefCell<Option<String>>,
-    /// Whether a button, such as a fix, has written the text, and the reader hasn't typed since.
+    /// Whether a button, such as a fix, has written the text, and the reader hasn't worked on it since.
     is_from_button: Cell<bool>,
 }
 
@@ -81,6 +81,30 @@ struct LastSave {
 }
 
 impl Autosave {
+    pub fn new(props: &LabProps, model: &Model, writer: Rc<RefCell<DraftWriter>>) -> Self {
+        let autosave = Self {
+            home: Home::of(props),
+            key: key::edit(&props.lesson, &props.name),
+            original: model.original.clone(),
+            writer,
+            last: RefCell::new(LastSave::of(model, store_waiting())),
+            version_to_keep: RefCell::default(),
+            is_from_button: Cell::new(false),
+        };
+        autosave.version_to_keep.replace(autosave.last_version());
+        autosave.open(&model.text);
+        autosave
+    }
+
+    /// Saves the model's text if it has changed. A drag is saved when it ends.
+    pub fn follow(&self, model: &Model) {
+        if model.drag.is_some() || self.last.borrow().text == model.text {
+            return;
+        }
+        let has_worked = self.save(&model.text, model.replaced.as_deref());
+        self.last.replace(LastSave::of(model, has_worked));
+    }
+
     /// The storage key of the text, if it has one.
     pub fn key(&self) -> Option<String> {
         matches!(self.home, Home::Tab | Home::Lesson | Home::Figure).then(|| self.key.clone())
@@ -110,15 +134,25 @@ impl Autosave {
                     writer.keep_draft();
                 }
             }
-            Action::StartOver if !self.is_from_button.replace(true) => {
-                self.writer.borrow_mut().keep_draft();
+            Action::StartOver => {
+                if !self.is_from_button.replace(true) {
+                    self.writer.borrow_mut().keep_draft();
+                }
             }
             Action::Reset => {
                 self.version_to_keep.replace(self.last_version());
                 self.open(&self.original);
             }
             Action::TakeExample => self.writer.borrow_mut().park(),
-            _ => {}
+            // These come between two fixes, and change no text.
+            Action::Explore(_)
+            | Action::Found(_)
+            | Action::Proved
+            | Action::ShowExample(_)
+            | Action::LeaveExample
+            | Action::SelectLine(_)
+            | Action::Tick(..) => {}
+            _ => self.is_from_button.set(false),
         }
     }
 
@@ -169,27 +203,9 @@ impl LastSave {
 #[hook]
 pub fn use_autosave(props: &LabProps, model: &UseReducerHandle<Model>) -> Rc<Autosave> {
     let writer = use_draft_writer(|| DraftWriter::new(LabPage::Timeline, vec![props.text.clone()]));
-    let autosave = use_memo((), |()| {
-        let autosave = Autosave {
-            home: Home::of(props),
-            key: key::edit(&props.lesson, &props.name),
-            original: model.original.clone(),
-            writer,
-            last: RefCell::new(LastSave::of(model, store_waiting())),
-            version_to_keep: RefCell::default(),
-            is_from_button: Cell::new(false),
-        };
-        autosave.version_to_keep.replace(autosave.last_version());
-        autosave.open(&model.text);
-        autosave
-    });
+    let autosave = use_memo((), |()| Autosave::new(props, model, writer));
     use_window_event("storage", follow_other_tabs(autosave.clone(), model.dispatcher()));
-
-    // A drag is saved when it ends.
-    if model.drag.is_none() && autosave.last.borrow().text != model.text {
-        let has_worked = autosave.save(&model.text, model.replaced.as_deref());
-        autosave.last.replace(LastSave::of(model, has_worked));
-    }
+    autosave.follow(model);
     autosave
 }
 

@@ -27,8 +27,6 @@ pub enum Want {
     Nothing,
     /// The selected stop.
     Stop,
-    /// The menu of statements that can be added.
-    Menu,
     /// The first number field of the selected stop.
     Number,
     /// The list of keyboard shortcuts.

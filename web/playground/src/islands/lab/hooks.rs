@@ -4,7 +4,6 @@ use super::{
     Panel, Screen,
     action::Action,
     context::{Context, Want},
-    menu,
     model::Model,
 };
 use crate::ui::hooks::wants_less_motion;
@@ -83,7 +82,7 @@ pub(super) fn use_wanted_focus(root: &NodeRef, context: &Context, screen: &UseSt
         let needed = match want.get() {
             Want::Number | Want::Answer => Screen { panel: Panel::Change, ..*screen },
             Want::Keys => Screen { panel: Panel::Change, is_more_open: true, ..*screen },
-            Want::Nothing | Want::Stop | Want::Menu => *screen,
+            Want::Nothing | Want::Stop => *screen,
         };
         // It gets the focus after the next render, when it's in sight.
         if needed != *screen {
@@ -98,11 +97,6 @@ pub(super) fn use_wanted_focus(root: &NodeRef, context: &Context, screen: &UseSt
         let found = match wanted {
             Want::Nothing => None,
             Want::Stop => find("[data-stop][tabindex='0']"),
-            Want::Menu => {
-                // Without its spot, it stays where the style sheet puts it.
-                let _ = menu::place(find);
-                find(".fl-menu li button")
-            }
             Want::Number => {
                 find(".fl-number.fl-on input").or_else(|| find(".fl-chosen-part input"))
             }

@@ -1,6 +1,6 @@
 //! The lab: a timeline or a program as text, beside its picture. It has a page of its own, and any figure can turn into it.
 //!
-//! `web/styles/lab.css` arranges the parts. In a narrow place, only one [`Panel`] is seen below the picture.
+//! `web/styles/lab.css` arranges the parts. In a narrow place, only one [`Panel`] is seen.
 
 mod action;
 mod autosave;
@@ -9,16 +9,17 @@ pub mod cases;
 mod change;
 mod context;
 mod figure_editor;
+mod foot;
 mod head;
 mod hooks;
 mod machines;
-mod menu;
 pub mod model;
 mod more;
 mod names;
 mod picture;
 mod player;
 mod props;
+mod rename;
 mod share;
 mod text;
 mod trace;
@@ -62,14 +63,13 @@ use trace::Trace;
 use yew::prelude::*;
 
 fencelab::words! {
-    /// What a lab shows below its picture. A wide one has the text and the events in sight anyway.
+    /// What a lab shows below its picture. A wide one has the text in sight anyway.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
     pub enum Panel;
 
     Machines = "machines",
     Change = "change",
     Text = "text",
-    Events = "events",
 }
 
 /// What the reader has chosen to see. None of it is stored.
@@ -131,7 +131,8 @@ fn first_panel(props: &LabProps, model: &Model) -> Panel {
         return Panel::Text;
     }
     let is_new_story = model.has_no_steps() || *model.text == *model.original;
-    if is_new_story { Panel::Machines } else { Panel::Change }
+    let is_tapped = model.story.parsed.figure().has_now();
+    if (is_new_story || is_tapped) && !model.is_exploring { Panel::Machines } else { Panel::Change }
 }
 
 /// The lab.
@@ -152,8 +153,14 @@ pub fn LabIsland(props: &LabProps) -> Html {
         is_more_open: false,
     });
     let view = use_view(&figure, WIDTH);
+    let lab_width = use_view(&root, WIDTH).width;
     let has_machines = screen.panel == Panel::Machines;
-    let height = low_window::use_picture_height(view.width, props.figure.is_some(), has_machines);
+    let height = low_window::use_picture_height(
+        view.width,
+        props.figure.is_some(),
+        has_machines,
+        model.is_exploring,
+    );
     let layout = model.layout(View { zoom: screen.zoom, height, ..view });
     low_window::use_axis_in_view(&figure, &model, &layout);
     let editor = text::use_text(&model, context);
@@ -198,7 +205,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
         Some(edited) => figure_editor::view(&parts, edited, (outcome, impact), picture, &root),
         None => html! {
             <>
-                { whole_lab(&parts, head::view(&parts, &outcome, impact), picture) }
+                { whole_lab(&parts, head::view(&parts, &outcome, impact), picture, lab_width) }
                 { unsaved_warning(autosave.is_saved(), props.lang) }
             </>
         },
@@ -215,7 +222,7 @@ pub fn LabIsland(props: &LabProps) -> Html {
     })
 }
 
-fn whole_lab(parts: &LabView, head: Html, picture: Html) -> Html {
+fn whole_lab(parts: &LabView, head: Html, picture: Html, lab_width: f64) -> Html {
     let LabView { model, context, .. } = *parts;
     let has_machines = parts.screen.panel == Panel::Machines;
     // A narrow lab shows one panel, and the offer has to be in that one.
@@ -234,13 +241,12 @@ fn whole_lab(parts: &LabView, head: Html, picture: Html) -> Html {
                     { text::view(parts, offer) }
                 </div>
                 <div class="fl-lab-right">
-                    <div class="fl-lab-machines">{ has_machines.then(|| machines::view(parts)) }</div>
+                    <div class="fl-lab-machines">{ has_machines.then(|| machines::view(parts, lab_width)) }</div>
                     { change::view(parts) }
                     <div>{ (!has_machines || parts.props.still).then(|| trace(model, context)) }</div>
                 </div>
             </div>
-            { menu::foot(parts) }
-            <div class="fl-menu-part">{ menu::view(model, context) }</div>
+            { foot::view(parts) }
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! The trace: a table of all events in the order of the diagram, each as a sentence.
 
-use super::{Panel, action::Action, context::Context};
+use super::{action::Action, context::Context};
 use crate::{
     surface::{Input, ShapeListener, use_surface},
     ui::{list::part, translatable::translatable},
@@ -53,7 +53,7 @@ pub fn Trace(props: &TraceProps) -> Html {
     translatable(html! {
         <div class="fl-trace">
             { part(events.len() > ROWS_MAX, props.context.lang) }
-            <div class="fl-scroll" tabindex="0" role="group" aria-label={words.panels[Panel::Events as usize]}>
+            <div class="fl-scroll" tabindex="0" role="group" aria-label={words.events}>
                 { surface.show(table, Shape::new("tbody").with_all(rows), Some(listener(props.context.clone()))) }
             </div>
         </div>
@@ -84,7 +84,7 @@ fn row(props: &TraceProps, event: &Event) -> Shape {
 /// A click on an event's time moves the playhead there.
 fn listener(context: Context) -> ShapeListener {
     Rc::new(move |target, input| {
-        if let (Target::Moment(at), Input::Click(_)) = (target, input) {
+        if let (Target::Moment(at), Input::Click) = (target, input) {
             context.tell(Action::Stand(Some(at)));
         }
     })

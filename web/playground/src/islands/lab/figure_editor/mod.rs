@@ -1,4 +1,4 @@
-//! What "Edit" shows in a figure's place: the lab's picture, text and "Add a step", and the story's main numbers.
+//! What "Edit" shows in a figure's place: the lab's picture and text, and the story's main numbers.
 //!
 //! `web/styles/figure-editor.css` arranges the parts.
 
@@ -8,7 +8,7 @@ use super::{
     LabView,
     action::Action,
     change::{self, denied, inspector, moved, policy},
-    head, menu, text,
+    head, text,
 };
 use crate::ui::{
     events::{FigureState, PageEvent},
@@ -58,12 +58,10 @@ pub(super) fn view(
                 <div class="fl-policies">{ policy::view(parts) }</div>
             </div>
             <div class="fl-lab-foot">
-                { menu::add_button(parts) }
                 { back_buttons(parts) }
                 { parts.button("reset", fencelab_diagram::words::words(context.lang).reset, is_changed.then_some(Action::Reset)) }
                 <button type="button" name="done" onclick={close(parts, figure, root)}>{ words.done }</button>
             </div>
-            <div class="fl-menu-part">{ menu::view(model, context) }</div>
         </div>
     }
 }

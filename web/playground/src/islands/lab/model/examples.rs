@@ -2,11 +2,21 @@
 
 use super::{Model, history::Streak};
 use crate::explorer::Example;
-use fencelab::verdict::Impact;
+use fencelab::{timeline::parse_as_typed, verdict::Impact};
 use fencelab_diagram::story::Story;
 use std::rc::Rc;
 
 impl Model {
+    /// The same editor on the counterexample of a link, with the answer about every order below it.
+    pub(crate) fn on_example(mut self, example: Example) -> Self {
+        if self.is_current() && parse_as_typed(&example.text).is_readable() {
+            self.explore(true);
+            self.choose_example(Some(example));
+            self.is_example_from_link = true;
+        }
+        self
+    }
+
     pub(super) fn explore(&mut self, is_open: bool) {
         self.is_exploring = is_open;
         self.follows_examples = is_open;
@@ -23,7 +33,8 @@ impl Model {
         self.is_proved = false;
         let example = example.filter(|example| self.is_exploring && !self.already_shows(example));
         self.found = example.map(Rc::new);
-        if self.follows_examples && self.drag.is_none() {
+        let is_from_link = std::mem::take(&mut self.is_example_from_link);
+        if self.follows_examples && !is_from_link && self.drag.is_none() {
             self.show_example(self.found.clone());
         }
     }

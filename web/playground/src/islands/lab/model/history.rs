@@ -1,7 +1,7 @@
 //! The undo history: the texts before and after the current one.
 
 use super::HandleId;
-use crate::machines::Version;
+use std::rc::Rc;
 
 /// The maximum number of undo steps.
 const UNDO_MAX: usize = 200;
@@ -21,8 +21,8 @@ pub(super) enum Streak {
 /// The texts to undo and redo to. Each change copies the editor's state, and the copies share these texts.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct History {
-    undo: Vec<Version>,
-    redo: Vec<Version>,
+    undo: Vec<Rc<str>>,
+    redo: Vec<Rc<str>>,
     streak: Option<Streak>,
 }
 
@@ -43,20 +43,20 @@ impl History {
     }
 
     /// Records the text before a change. Changes of one streak are one undo step.
-    pub(super) fn change(&mut self, version: Version, streak: Option<Streak>) {
+    pub(super) fn change(&mut self, text: Rc<str>, streak: Option<Streak>) {
         if !self.goes_on(streak) {
-            self.remember(version);
+            self.remember(text);
         }
         self.streak = streak;
     }
 
     /// Adds an undo step and clears the redo steps.
-    pub(super) fn remember(&mut self, version: Version) {
+    pub(super) fn remember(&mut self, text: Rc<str>) {
         self.streak = None;
         if self.undo.len() == UNDO_MAX {
             self.undo.remove(0);
         }
-        self.undo.push(version);
+        self.undo.push(text);
         self.redo.clear();
     }
 
@@ -66,18 +66,18 @@ impl History {
     }
 
     /// Undoes: the text before `now`.
-    pub(super) fn back(&mut self, now: Version) -> Option<Version> {
+    pub(super) fn back(&mut self, now: Rc<str>) -> Option<Rc<str>> {
         self.streak = None;
-        let version = self.undo.pop()?;
+        let text = self.undo.pop()?;
         self.redo.push(now);
-        Some(version)
+        Some(text)
     }
 
     /// Redoes: the text after `now`.
-    pub(super) fn forward(&mut self, now: Version) -> Option<Version> {
+    pub(super) fn forward(&mut self, now: Rc<str>) -> Option<Rc<str>> {
         self.streak = None;
-        let version = self.redo.pop()?;
+        let text = self.redo.pop()?;
         self.undo.push(now);
-        Some(version)
+        Some(text)
     }
 }

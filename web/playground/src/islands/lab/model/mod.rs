@@ -2,6 +2,8 @@
 //!
 //! Only the text is edited. Everything else is computed from it, or is view state such as selection and playhead.
 
+#[cfg(test)]
+mod board_tests;
 mod drag;
 mod examples;
 mod history;
@@ -15,13 +17,13 @@ mod tests;
 pub use drag::Drag;
 
 use super::action::Limit;
-use crate::{explorer::Example, machines::Version};
+use crate::explorer::Example;
 use fencelab::{
     edit::{
         compare::{Difference, compare},
         delete,
         drag::HandleKind,
-        duplicate, insert,
+        duplicate,
         taps::Position,
     },
     program::Document,
@@ -33,8 +35,7 @@ use fencelab::{
 use fencelab_diagram::{
     controls::{Slider, Still},
     layout::{Layout, View},
-    paint::Spot,
-    story::{HandleId, Playback, StopId, Story, lanes_of},
+    story::{HandleId, Playback, StopId, Story},
 };
 use fencelab_lesson::has_tokens;
 use history::{History, Streak};
@@ -69,12 +70,8 @@ pub struct Model {
     pub drag: Option<Drag>,
     /// The selected stop, with the values at which the outcome changes.
     pub slider: Slider,
-    /// The selected free spot in a lane.
-    pub spot: Option<Spot>,
     /// The position of the playhead; `None` is the end.
     pub stand: Option<Position>,
-    /// The time that the last tap has led to. No line says so if the reader has only waited.
-    waited_until: Ms,
     /// The story from before "Start over", or at first the page's. Workers write what they wrote there.
     earlier_story: Rc<Parsed>,
     /// Counts the texts that were opened, as opposed to typed or tapped.
@@ -93,6 +90,8 @@ pub struct Model {
     found: Option<Rc<Example>>,
     /// Whether the picture shows each answer's example.
     follows_examples: bool,
+    /// Whether the example came with a link, and so outlasts the first answer.
+    is_example_from_link: bool,
     /// The property whose blamed events are highlighted.
     pub lit: Option<Property>,
     /// The pinned run to compare with.
@@ -127,9 +126,7 @@ impl Model {
             story,
             drag: None,
             slider: Slider::default(),
-            spot: None,
             stand: None,
-            waited_until: Ms::ZERO,
             earlier_story: Rc::new(parse_as_typed(original)),
             opened_count: 0,
             playback: None,
@@ -139,6 +136,7 @@ impl Model {
             is_example_old: false,
             found: None,
             follows_examples: false,
+            is_example_from_link: false,
             lit: None,
             pinned: None,
             difference: None,
@@ -172,7 +170,7 @@ impl Model {
         self.document.is_readable()
     }
 
-    /// Whether a statement can be added in the diagram: only to a timeline without errors.
+    /// Whether the board can add a step: only to a timeline without errors.
     #[must_use]
     pub fn takes_statements(&self) -> bool {
         self.is_current() && !self.story.is_of_other_text()
@@ -234,7 +232,7 @@ impl Model {
     pub fn axis_end(&self) -> Ms {
         let own = self.drag.as_ref().map_or_else(|| self.story.axis_end(), |drag| drag.axis_end);
         let pinned = self.pinned.as_ref().map_or(Ms::ZERO, |pinned| pinned.story.axis_end());
-        own.max(pinned).max(self.waited_until)
+        own.max(pinned).max(Position::of(&self.story.parsed, &self.story.run).at)
     }
 
     /// The layout of the diagram. Its width is fixed during a drag, even if the number of events changes, so that the
@@ -290,7 +288,6 @@ impl Model {
     fn show(&mut self, text: String) {
         let mut document = Document::parse(&text);
         self.text = text;
-        self.waited_until = Ms::ZERO;
         // A slider or a field moves lines without sorting them, so times that go backward are then no sign of a typo.
         if let Document::Timeline(_, diagnostics) = &mut document
             && (self.is_of_figure || !self.moved_lines().is_empty())
@@ -305,6 +302,7 @@ impl Model {
         }
         // An example stays until the next answer, so that the picture doesn't change twice.
         self.is_example_old = self.example.is_some();
+        self.is_example_from_link = false;
         self.found = None;
         self.is_proved = false;
         self.draw();
@@ -318,10 +316,6 @@ impl Model {
                 None => self.own_story.clone(),
             };
         }
-        // The lane may be gone.
-        let Story { parsed, run, .. } = &*self.story;
-        let is_there = |spot: &Spot| lanes_of(&parsed.timeline, run).0.contains(&spot.lane);
-        self.spot = self.spot.filter(|spot| self.takes_statements() && is_there(spot));
         if let Some(stand) = &mut self.stand {
             stand.seen = self.story.seen_at(stand.at);
         }
@@ -342,7 +336,7 @@ impl Model {
         if text == self.text {
             return;
         }
-        self.history.change(self.version(), streak);
+        self.history.change(self.text.as_str().into(), streak);
         let before = self.own_story.clone();
         self.show(text);
         let is_typed_or_given = matches!(streak, Some(Streak::Typing | Streak::Given));
@@ -359,7 +353,6 @@ impl Model {
         }
         let Some(handle) = self.story.handle(id).copied() else { return };
         self.select(StopId::Handle(id));
-        self.spot = None;
         let end = self.axis_end();
         self.drag =
             Some(Drag::new(&self.story, &handle, &self.slider.flips, &self.document, at, end));
@@ -384,7 +377,7 @@ impl Model {
         if !keep {
             self.show(before.to_owned());
         } else if self.text != before {
-            self.history.remember(Version::of(before));
+            self.history.remember(before.into());
         }
         self.history.end_streak();
         self.look_again();
@@ -393,7 +386,6 @@ impl Model {
     /// Replaces the text as an undo step, and cancels any drag.
     fn open(&mut self, text: String, streak: Option<Streak>) {
         self.end_drag(false);
-        self.spot = None;
         let is_own = *self.text != *self.original && (self.has_typed || self.replaced.is_none());
         if streak.is_some() && is_own && !self.history.goes_on(streak) {
             self.replaced = Some(self.text.as_str().into());
@@ -405,7 +397,7 @@ impl Model {
     /// The same editor, with what the page had replaced before a reload.
     pub(crate) fn after(mut self, replaced: Option<String>) -> Self {
         if let Some(text) = replaced {
-            self.history.remember(Version::of(&text));
+            self.history.remember(text.as_str().into());
             self.replaced = Some(text.into());
         }
         self
@@ -419,14 +411,9 @@ impl Model {
         self
     }
 
-    fn version(&self) -> Version {
-        Version { text: self.text.as_str().into(), waited_until: self.waited_until }
-    }
-
-    fn restore(&mut self, version: Option<Version>) {
-        if let Some(version) = version {
-            self.show(version.text.to_string());
-            self.waited_until = version.waited_until;
+    fn restore(&mut self, text: Option<Rc<str>>) {
+        if let Some(text) = text {
+            self.show(text.to_string());
             self.look_again();
         }
     }
@@ -436,14 +423,6 @@ impl Model {
             Some(id) => self.grab(id, None),
             None => self.notice = Some(Notice::Follows),
         }
-    }
-
-    /// Adds a statement at the selected spot, and selects it.
-    fn add(&mut self, statement: &str) {
-        let Some(spot) = self.spot.take().filter(|_| self.takes_statements()) else { return };
-        let Story { parsed, run, .. } = &*self.story;
-        let edit = insert(parsed, run, statement, spot.at);
-        self.add_line(&edit);
     }
 
     fn add_line(&mut self, edit: &Edit) {

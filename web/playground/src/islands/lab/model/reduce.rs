@@ -116,8 +116,7 @@ impl Model {
                     self.select(id);
                 }
             }
-            Action::Spot(spot) => self.spot = spot.filter(|_| self.takes_statements()),
-            Action::Add(statement) => self.add(&statement),
+            Action::Redraw => {}
             Action::Delete => self.delete(),
             Action::Duplicate => self.duplicate(),
             Action::Stand(at) => {
@@ -159,12 +158,12 @@ impl Model {
             // During a drag, undo and redo only cancel the drag.
             Action::Undo | Action::Redo if self.drag.is_some() => self.end_drag(false),
             Action::Undo => {
-                let version = self.history.back(self.version());
-                self.restore(version);
+                let text = self.history.back(self.text.as_str().into());
+                self.restore(text);
             }
             Action::Redo => {
-                let version = self.history.forward(self.version());
-                self.restore(version);
+                let text = self.history.forward(self.text.as_str().into());
+                self.restore(text);
             }
             Action::Reset => self.open(self.original.to_string(), None),
             Action::Open(text) => {

@@ -1,12 +1,11 @@
-//! What the buttons of the three machines do to the lab's text.
+//! What the buttons of the board do to the lab's text.
 
 use super::Model;
 use crate::machines::ShownStory;
 use fencelab::{
-    edit::taps::{Position, Tap, without_steps},
+    edit::taps::{Position, Tap, only_scene},
     ids::StoreId,
     store::Policy,
-    time::Ms,
     timeline::{Timeline, set_policy},
 };
 use fencelab_diagram::controls::Slider;
@@ -15,7 +14,8 @@ impl Model {
     /// Where the machines are: at the playhead, or else where the story goes on.
     #[must_use]
     pub fn position(&self) -> Position {
-        self.stand.unwrap_or_else(|| Position::at_end(&self.calm_story().run, self.waited_until))
+        let story = self.calm_story();
+        self.stand.unwrap_or_else(|| Position::of(&story.parsed, &story.run))
     }
 
     pub(in crate::islands::lab) fn shown_story(&self) -> ShownStory {
@@ -33,29 +33,22 @@ impl Model {
         let tapped = self.shown_story().taps().apply(tap);
         let Some(tapped) = tapped.filter(|_| self.takes_statements()) else { return };
 
-        self.history.change(self.version(), None);
-        self.has_typed = true;
         self.playback = None;
-        self.show(tapped.text);
-        // Finding a slider runs the story hundreds of times, and a tap has to be quick.
-        self.slider = Slider::default();
-
-        let is_at_end = tapped.at >= Position::last_step(&self.story.run);
-        if is_at_end {
-            self.stand = None;
-            self.waited_until = tapped.at;
-        } else {
-            self.stand = Some(Position::after_tap(&self.story.run, tapped.at));
+        if tapped.text != self.text {
+            self.history.change(self.text.as_str().into(), None);
+            self.has_typed = true;
+            self.show(tapped.text);
+            // Finding a slider runs the story hundreds of times, and a tap has to be quick.
+            self.slider = Slider::default();
         }
+        self.stand(tapped.midway);
     }
 
     /// Replays the same story under another rule.
     pub(super) fn set_policy(&mut self, store: StoreId, policy: Policy) {
         let edit = set_policy(self.document.parsed(), store, policy);
         if let Some(edit) = edit.filter(|_| self.is_current()) {
-            let waited_until = self.waited_until;
             self.change(edit.apply(&self.text), None);
-            self.waited_until = waited_until;
         }
     }
 
@@ -72,7 +65,6 @@ impl Model {
         }
         self.playback = None;
         self.stand = None;
-        self.change(without_steps(&self.story.parsed), None);
-        self.waited_until = Ms::ZERO;
+        self.change(only_scene(&self.story.parsed), None);
     }
 }

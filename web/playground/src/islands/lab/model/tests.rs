@@ -210,13 +210,9 @@ fn a_key_means_what_it_means_now_and_not_in_the_picture_that_is_still_seen() {
 }
 
 #[test]
-fn something_can_be_added_taken_out_and_repeated() {
-    let spot = Spot { lane: Lane::Client(fencelab::ids::ClientId(1)), at: Ms(14_000) };
-    let added = does([Action::Spot(Some(spot)), Action::Add("B pause 2s".to_owned())]);
-    assert!(added.text.contains("14s B pause 2s\n"), "{}", added.text);
-    assert!(added.is_current());
-    let line = added.selected_line().expect("what was added is chosen");
-    assert!(added.text.lines().nth(line as usize).is_some_and(|it| it.contains("B pause")));
+fn a_line_can_be_repeated_and_taken_out() {
+    let line = u32::try_from(SEED.lines().count()).expect("it's short");
+    let added = does([Action::Type(format!("{SEED}14s B pause 2s\n")), Action::SelectLine(line)]);
     let again = Rc::new(added.clone()).reduce(Action::Duplicate);
     assert_eq!(again.text.matches("B pause 2s").count(), 2);
     let gone = Rc::new(added).reduce(Action::Delete);
@@ -366,15 +362,6 @@ fn typing_is_undone_as_a_whole_and_a_reset_can_be_undone() {
 }
 
 #[test]
-fn a_place_to_add_something_goes_with_its_lane() {
-    let spot = Spot { lane: Lane::Client(fencelab::ids::ClientId(1)), at: Ms(14_000) };
-    let then = |text: &str| does([Action::Spot(Some(spot)), Action::Type(text.to_owned())]).spot;
-    assert_eq!(then(&format!("{SEED}# B\n")), Some(spot));
-    assert_eq!(then("lock L\nstore S\nA acquire\n"), None, "B is gone");
-    assert_eq!(then(&format!("{SEED}B pasue\n")), None, "nothing can be added to this");
-}
-
-#[test]
 fn what_is_typed_is_undone_line_by_line_and_not_with_what_came_in_between() {
     let typed = |text: &str| Action::Type(format!("{SEED}{text}"));
     let lines = [typed("#"), typed("# a"), typed("# a\n"), typed("# a\n#"), typed("# a\n# b")];
@@ -436,7 +423,6 @@ fn what_the_reader_wrote_is_remembered_until_they_write_something_else() {
 #[test]
 fn a_program_is_run_in_turn_and_its_diagram_edits_nothing() {
     let program = include_str!("../../../../../../tests/cases/programs/cron.broken.tl");
-    let spot = Spot { lane: Lane::Lock(fencelab::ids::LockId(0)), at: Ms(1_000) };
     let model = does([
         Action::Type(program.to_owned()),
         Action::Pin(true),
@@ -444,8 +430,7 @@ fn a_program_is_run_in_turn_and_its_diagram_edits_nothing() {
         Action::Nudge(1_000),
         Action::Duplicate,
         Action::Delete,
-        Action::Spot(Some(spot)),
-        Action::Add("L revoke".to_owned()),
+        Action::Tap(fencelab::edit::taps::Tap::Wait),
     ]);
     assert_eq!((&*model.text, model.lit_line()), (program, None));
     assert_eq!(model.story.run.outcome.as_text(), "goal-missed");

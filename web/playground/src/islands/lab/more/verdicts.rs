@@ -100,7 +100,7 @@ pub fn listener(model: &Model, context: &Context) -> ShapeListener {
     let context = context.clone();
     let lit = model.lit;
     Rc::new(move |target, input| {
-        if let (Target::Verdict(property), Input::Click(_)) = (target, input) {
+        if let (Target::Verdict(property), Input::Click) = (target, input) {
             let next = if lit == Some(property) { None } else { Some(property) };
             context.tell(Action::Light(next));
         }

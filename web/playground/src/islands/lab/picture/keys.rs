@@ -4,7 +4,7 @@ use crate::islands::lab::{
     action::{Action, Limit},
     context::{Context, Want},
 };
-use fencelab_diagram::{paint::Spot, story::Way};
+use fencelab_diagram::story::Way;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -13,13 +13,13 @@ const NUDGE: i64 = 100;
 const NUDGE_FAR: i64 = 1_000;
 
 /// Handles keys pressed on a stop.
-pub(super) fn on_key(event: &KeyboardEvent, spot: Option<Spot>, held: bool, context: &Context) {
+pub(super) fn on_key(event: &KeyboardEvent, held: bool, context: &Context) {
     let at_stop =
         event.target_dyn_into::<Element>().is_some_and(|it| it.has_attribute("data-stop"));
     if !at_stop || event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
     }
-    let (if_held, at_rest) = (while_held(event), at_rest(event, spot));
+    let (if_held, at_rest) = (while_held(event), at_rest(event));
     if if_held.is_some() || at_rest.is_some() {
         event.prevent_default();
         event.stop_propagation();
@@ -47,7 +47,7 @@ fn while_held(event: &KeyboardEvent) -> Option<Action> {
     })
 }
 
-fn at_rest(event: &KeyboardEvent, spot: Option<Spot>) -> Option<(Action, Want)> {
+fn at_rest(event: &KeyboardEvent) -> Option<(Action, Want)> {
     let action = match event.key().as_str() {
         "ArrowLeft" => Action::Walk(Way::Earlier),
         "ArrowRight" => Action::Walk(Way::Later),
@@ -58,8 +58,7 @@ fn at_rest(event: &KeyboardEvent, spot: Option<Spot>) -> Option<(Action, Want)> 
         " " => Action::PickUp,
         "Delete" | "Backspace" => Action::Delete,
         "d" | "D" => Action::Duplicate,
-        "a" | "A" | "Insert" => return Some((Action::Spot(spot), Want::Menu)),
-        "Enter" => return Some((Action::Spot(None), Want::Number)),
+        "Enter" => return Some((Action::Redraw, Want::Number)),
         _ => return None,
     };
     Some((action, Want::Stop))
@@ -68,5 +67,5 @@ fn at_rest(event: &KeyboardEvent, spot: Option<Spot>) -> Option<(Action, Want)> 
 /// Opens the list of keyboard shortcuts, which is elsewhere on the page, and focuses it.
 fn show_keys(context: &Context) {
     context.want.set(Want::Keys);
-    context.tell(Action::Spot(None));
+    context.tell(Action::Redraw);
 }

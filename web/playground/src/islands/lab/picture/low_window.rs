@@ -11,12 +11,19 @@ const PHONE_WIDTH_MAX: f64 = 480.0;
 const LAB_PARTS: f64 = 320.0;
 /// The same in a figure's editor, which has no bar on top.
 const FIGURE_EDITOR_PARTS: f64 = 270.0;
+/// The same beside the answer about every order.
+const ANSWER_PARTS: f64 = 400.0;
 /// The same in any lab that shows the machines.
-const MACHINES_PARTS: f64 = 440.0;
+const MACHINES_PARTS: f64 = 430.0;
 
 /// The height that's left for the picture. It's measured once for each width, so that a keyboard moves no lane.
 #[hook]
-pub fn use_picture_height(width: f64, is_figure_editor: bool, has_machines: bool) -> f64 {
+pub fn use_picture_height(
+    width: f64,
+    is_figure_editor: bool,
+    has_machines: bool,
+    has_answer: bool,
+) -> f64 {
     let window_height = use_memo(width, |_| {
         // A static page is made without a window.
         let window = cfg!(target_arch = "wasm32").then(web_sys::window)??;
@@ -28,6 +35,8 @@ pub fn use_picture_height(width: f64, is_figure_editor: bool, has_machines: bool
         return f64::INFINITY;
     } else if is_figure_editor {
         FIGURE_EDITOR_PARTS
+    } else if has_answer {
+        ANSWER_PARTS
     } else {
         LAB_PARTS
     };

@@ -4,7 +4,6 @@ pub mod compare;
 mod keys;
 pub mod low_window;
 mod playhead;
-mod spot;
 mod stops;
 
 use super::{
@@ -18,7 +17,7 @@ use fencelab_diagram::{
     controls::{Gesture, steps},
     layout::Layout,
     paint::{
-        self, Canvas, Controls, Grip, Spot, Target,
+        self, Canvas, Controls, Grip, Target,
         shape::{Shape, group},
     },
     story::{HandleId, Reveal, StopId},
@@ -60,7 +59,6 @@ fn draw(
         help_id: format!("{}-how", context.id),
         held: drag.map(|drag| drag.id),
         snapped: drag.and_then(|drag| drag.snapped),
-        spot: model.spot,
         stand: machines_at.or(model.stand.map(|stand| stand.at)),
         lit: model.lit,
         is_old: !model.is_current() || model.is_example_old,
@@ -113,17 +111,14 @@ fn listener(
         held: drag.map(|drag| StopId::Handle(drag.id)),
         by_key: drag.is_some_and(|drag| drag.by_key),
     };
-    let selected = model.slider.stop.and_then(|id| model.story.stop(id));
-    let selected = selected.map(|stop| Spot { lane: stop.lane, at: stop.at.min(layout.end) });
 
     Rc::new(move |target, input| {
         let StopListener { context, layout, .. } = &stops;
         match (target, input) {
             (Target::Stop(id), _) => stops.on_stop(id, input),
             (Target::PauseBar(handle), _) => stops.on_pause_bar(handle, input),
-            (Target::Stops, Input::Key(event)) => keys::on_key(event, selected, is_held, context),
+            (Target::Stops, Input::Key(event)) => keys::on_key(event, is_held, context),
             (Target::Playhead, _) => playhead::on_input(input, layout, context),
-            (Target::Lanes, Input::Click(event)) => spot::on_click(event, layout, context),
             (Target::Grip, _) if let Some(on_grip) = &on_grip => on_grip(target, input),
             _ => {}
         }

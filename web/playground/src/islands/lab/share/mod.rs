@@ -4,12 +4,13 @@ mod slider_mark;
 
 use super::{LabView, action::Action, model::Model};
 use crate::{
-    explorer::Assumptions,
+    explorer::{Assumptions, Example},
     ui::{
         events::{ExportRequest, PageEvent, SharedState},
         menu::drop_down,
         props::to_object,
         share::buttons,
+        words::words,
     },
 };
 use fencelab::{program::Instruction, time::Ms, wording};
@@ -26,12 +27,19 @@ pub struct Opened {
     pub pinned: Option<String>,
     /// The position of the playhead.
     pub at: Option<Ms>,
+    /// The order of the text's events that the picture shows, as a timeline.
+    pub example: Option<String>,
 }
 
 impl Opened {
     /// The editor of a lesson's text, in the state of the permalink.
-    pub(crate) fn model(&self, original: &str) -> Model {
-        Model::new(original, &self.text).at(self.pinned.as_deref(), self.at)
+    pub(crate) fn model(&self, original: &str, lang: wording::Lang) -> Model {
+        let mut model = Model::new(original, &self.text);
+        if let Some(text) = self.example.clone() {
+            model =
+                model.on_example(Example { text, title: words(lang).example_of_link.to_owned() });
+        }
+        model.at(self.pinned.as_deref(), self.at)
     }
 }
 
@@ -72,7 +80,8 @@ pub fn use_changes(
     let (root, name, now) = (root.clone(), name.to_owned(), model.clone());
     let pinned = model.pinned.as_ref().map(|pinned| pinned.story.source().text().to_owned());
     let stand = model.stand.filter(|_| !model.is_playing());
-    let state = (model.text.clone(), pinned, stand, assumptions, model.drag.is_none());
+    let state =
+        (model.text.clone(), pinned, stand, example(model), assumptions, model.drag.is_none());
     use_effect_with(state, move |(.., assumptions, settled)| {
         if *settled {
             PageEvent::LabChange(shared_state(&name, &now, assumptions.as_ref())).send_from(&root);
@@ -145,7 +154,13 @@ fn shared_state(name: &str, model: &Model, assumptions: Option<&Assumptions>) ->
         pinned: model.pinned.as_ref().map(|pinned| pinned.story.source().text().to_owned()),
         at: model.stand.map(|stand| stand.at),
         assumptions: assumptions.map(to_object).unwrap_or_default(),
+        example: example(model),
     }
+}
+
+/// The order that the picture shows, unless it's of an earlier text.
+fn example(model: &Model) -> Option<String> {
+    model.example.as_ref().filter(|_| !model.is_example_old).map(|example| example.text.clone())
 }
 
 #[cfg(test)]

@@ -28,6 +28,9 @@ fn keyword_meaning(word: &str, lang: Lang) -> Option<&'static str> {
         "note" => pick!(lang, zh: "画在事件旁边的说明", en: "your words, shown at this event"),
         "caption" => pick!(lang, zh: "带编号的一步", en: "a numbered step, in your words"),
         "drag" => pick!(lang, zh: "让滑块改变这个时间", en: "gives the slider this time"),
+        "now" => {
+            pick!(lang, zh: "动手时已经等到的时刻", en: "how far time has gone when you play by hand")
+        }
         "expect" => pick!(lang, zh: "检查结局", en: "checks how the run ends"),
         "always" => pick!(lang, zh: "任何时刻都要成立", en: "has to hold at every moment"),
         "finally" => pick!(lang, zh: "结束时要成立", en: "has to hold in the end"),
