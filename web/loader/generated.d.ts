@@ -87,7 +87,8 @@ export type Drag = {
 /** Asks for a link, a snippet or a file. */
 export type ExportRequest = {
     /** The text for a figure, unless the lab's has a mistake. */ figure?: string, trace?: string, format: string, name: string, text: string, pinned?: string, at?: Ms,
-    /** What "Try every order" assumes, as the options of `explore`. */ assumptions: unknown, };
+    /** What "Try every order" assumes, as the options of `explore`. */ assumptions: unknown,
+    /** The order of the text's events that the picture shows, as a timeline. */ example?: string, };
 
 /** A figure, at the moment when its editor is opened or closed. */
 export type FigureState = {
@@ -193,7 +194,8 @@ export type Question = {
 
 /** What a link to the lab keeps. */
 export type SharedState = { name: string, text: string, pinned?: string, at?: Ms,
-    /** What "Try every order" assumes, as the options of `explore`. */ assumptions: unknown, };
+    /** What "Try every order" assumes, as the options of `explore`. */ assumptions: unknown,
+    /** The order of the text's events that the picture shows, as a timeline. */ example?: string, };
 
 /** Words in one style. */
 export type Span = {

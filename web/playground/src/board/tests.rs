@@ -149,7 +149,7 @@ fn an_authors_one_worker_stays_alone_and_has_a_task() {
 
 #[test]
 fn a_lesson_keeps_the_taps_the_ticks_and_a_text_with_a_mistake() {
-    let mut board = Board::new(&[SCENE, LOST, REJECTED]);
+    let mut board = Board::new(&[SCENE, "client A\n", LOST, REJECTED]);
     board.reload();
     for tap in LATE_WRITE.split(", ").chain(["wait", "check"]) {
         let done = board.tap(tap);

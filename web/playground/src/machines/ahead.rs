@@ -31,7 +31,9 @@ impl ShownStory {
 
     fn after(&self, tap: &Tap, setup: &Setup) -> Option<Self> {
         let tapped = self.taps().apply(tap)?;
-        let story = Story::with_names(&tapped.text, &setup.names);
+        let mut story = Story::with_names(&tapped.text, &setup.names);
+        // The lab draws tokens in every story.
+        story.draws_tokens |= self.story.draws_tokens;
         let typed = if setup.names.is_empty() {
             story.parsed.clone()
         } else {

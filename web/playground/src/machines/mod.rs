@@ -33,9 +33,8 @@ use fencelab::{
 };
 use fencelab_diagram::{
     controls::Setup,
-    story::{Story, lanes_of},
+    story::{Story, lanes_of, overwritten_write},
 };
-use fencelab_lesson::has_tokens;
 use picture::Picture;
 use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 use words::words;
@@ -84,11 +83,11 @@ pub fn Machines(props: &MachinesProps) -> Html {
         taps: shown.taps(),
         on_tap,
         past,
-        step: latest_step(past, shown.position.at),
+        step: latest_step(story, past, shown.position.at),
         switched_at,
         open_sheet,
         last_checks,
-        has_tokens: has_tokens(story.timeline()),
+        has_tokens: story.draws_tokens,
     };
     let root = use_node_ref();
     let worker_list = use_node_ref();
@@ -188,10 +187,14 @@ impl MachinesContext<'_> {
     }
 }
 
-/// The last event of this moment. That a worker notices its loss counts only if it has just woken, or nothing else happens.
-fn latest_step(past: &[Event], now: Ms) -> Option<&Event> {
+/// The write of this moment that loses another, or else the moment's last event. That a worker notices its loss counts
+/// only if it has just woken, or nothing else happens.
+fn latest_step<'e>(story: &Story, past: &'e [Event], now: Ms) -> Option<&'e Event> {
     let of_now = past.iter().rev().take_while(|event| event.at == now);
     let mut steps = of_now.filter(|event| !matches!(event.kind, EventKind::InitialRow { .. }));
+    if let Some(harm) = steps.clone().find(|event| overwritten_write(&story.run, event).is_some()) {
+        return Some(harm);
+    }
     let last = steps.clone().next();
     let cause = steps.find(|event| !matches!(event.kind, EventKind::BeliefEnded { .. }));
     cause.filter(|event| !matches!(event.kind, EventKind::Resumed { .. })).or(last)

@@ -5,7 +5,7 @@ use super::{
     words::{self, words},
 };
 use crate::ui::{props::from_json, storage::Area};
-use fencelab::{verdict::Impact, wording::Lang};
+use fencelab::{sim::EventKind, verdict::Impact, wording::Lang};
 use fencelab_diagram::story::Story;
 use fencelab_lesson::record::{KeptText, SqlDraft, Store, key};
 use js_sys::Date;
@@ -196,7 +196,7 @@ fn entry(anchor: String, title: String, note: String, text: &str) -> ShelfEntry 
 }
 
 /// The name of a timeline whose author has given it neither a title nor a comment on top: its headline or, if all went
-/// well, its last step.
+/// well, its last fault or its last step.
 fn what_happens(text: &str, lang: Lang) -> Option<String> {
     if text.len() > TOLD_BYTES_MAX || text.trim_start().starts_with(['#', '/']) {
         return None;
@@ -205,9 +205,17 @@ fn what_happens(text: &str, lang: Lang) -> Option<String> {
     if !story.parsed.is_readable() || story.parsed.figure().title.is_some() {
         return None;
     }
-    let last_step = story.run.events.iter().rfind(|event| event.line.is_some())?;
+    let mut steps = story.run.events.iter().filter(|event| event.line.is_some());
+    let last_fault = steps.clone().rfind(|event| {
+        use EventKind::{Crashed, CutOff, LockFault, Paused, StoreFault};
+        matches!(
+            event.kind,
+            Paused { .. } | Crashed { .. } | CutOff { .. } | LockFault { .. } | StoreFault { .. }
+        )
+    });
+    let telling_step = last_fault.or(steps.next_back())?;
     Some(match story.impact() {
-        Impact::Nothing | Impact::Fine => story.event_sentence(last_step, lang),
+        Impact::Nothing | Impact::Fine => story.event_sentence(telling_step, lang),
         Impact::Blocked | Impact::Risk | Impact::Harm => story.sentence(lang),
     })
 }

@@ -23,6 +23,10 @@ fencelab_lesson::texts! {
             zh: "代码要检查结果，被拒绝就停下。之前没收到响应的写入，仍可能已经生效。",
             en: "Your code has to check for a rejection, and stop. An earlier, unanswered try may still have got in.",
         },
+        story_goes_on = {
+            zh: "还有客户端在暂停。只试了已有的步骤，不包括它醒来以后要做的事。",
+            en: "A worker is still paused. Only the steps so far were tried, and not what it does after it wakes.",
+        },
         nobody_reads = {
             zh: "这里没有人读取，所以假定写入的内容和原来的值无关。如果你的程序是先读再算，请加上读取，写入也要带from read。",
             en: "Nobody reads here, so this assumes that no write depends on the stored value. If yours do, add a read, and write “from read”.",

@@ -7,7 +7,7 @@ use yew::LocalServerRenderer;
 
 /// Its HTML, with all controls.
 pub fn opened(text: &str, lang: Lang) -> String {
-    let opened = Some(Opened { text: text.to_owned(), pinned: None, at: None });
+    let opened = Some(Opened { text: text.to_owned(), pinned: None, at: None, example: None });
     let props = LabProps { opened, ..LabProps::new("test", "heavy", "", lang) };
     let island = LocalServerRenderer::<LabIsland>::with_props(props).hydratable(false);
     let runtime = Builder::new_current_thread().build().expect("it runs");

@@ -71,6 +71,8 @@ pub struct Autosave {
     version_to_keep: RefCell<Option<String>>,
     /// Whether a button, such as a fix, has written the text, and the reader hasn't worked on it since.
     is_from_button: Cell<bool>,
+    /// Whether the next text is what "Start over" leaves. That needs no draft, and the old story keeps its own.
+    is_starting_over: Cell<bool>,
 }
 
 /// What the model had when it was last saved.
@@ -90,6 +92,7 @@ impl Autosave {
             last: RefCell::new(LastSave::of(model, store_waiting())),
             version_to_keep: RefCell::default(),
             is_from_button: Cell::new(false),
+            is_starting_over: Cell::new(false),
         };
         autosave.version_to_keep.replace(autosave.last_version());
         autosave.open(&model.text);
@@ -100,6 +103,9 @@ impl Autosave {
     pub fn follow(&self, model: &Model) {
         if model.drag.is_some() || self.last.borrow().text == model.text {
             return;
+        }
+        if self.is_starting_over.take() {
+            self.open(&model.text);
         }
         let has_worked = self.save(&model.text, model.replaced.as_deref());
         self.last.replace(LastSave::of(model, has_worked));
@@ -121,6 +127,10 @@ impl Autosave {
 
     /// Call it before the model gets an action.
     pub fn prepare(&self, action: &Action) {
+        // "Start over" may have changed nothing, and then the next text is the reader's work.
+        if matches!(action, Action::Tap(_) | Action::Type(_)) && self.is_starting_over.take() {
+            self.writer.borrow_mut().keep_draft();
+        }
         match action {
             // If parsing or running the text fails, it's safe already.
             Action::Type(text) => {
@@ -134,11 +144,7 @@ impl Autosave {
                     writer.keep_draft();
                 }
             }
-            Action::StartOver => {
-                if !self.is_from_button.replace(true) {
-                    self.writer.borrow_mut().keep_draft();
-                }
-            }
+            Action::StartOver => self.is_starting_over.set(true),
             Action::Reset => {
                 self.version_to_keep.replace(self.last_version());
                 self.open(&self.original);

@@ -122,13 +122,13 @@ pub(super) fn use_panel_of_case(title: Option<String>, screen: &UseStateHandle<S
     });
 }
 
-/// Shows the machines when the reader opens a story without steps. Any other story needs the room for its picture.
+/// Shows the machines when the reader opens a story without steps, or a tapped one. Any other story needs the room for its picture.
 #[hook]
 pub(super) fn use_panel_of_opened(model: &Model, screen: &UseStateHandle<Screen>) {
     let screen = screen.clone();
-    let has_no_steps = model.has_no_steps();
+    let is_for_taps = model.has_no_steps() || model.story.parsed.figure().has_now();
     use_effect_with(model.opened_count, move |count| {
-        if *count > 0 && has_no_steps {
+        if *count > 0 && is_for_taps {
             screen.set(Screen { panel: Panel::Machines, ..*screen });
         } else if *count > 0 && screen.panel == Panel::Machines {
             screen.set(Screen { panel: Panel::Change, ..*screen });

@@ -125,6 +125,7 @@ fn after_any_taps_typing_undo_and_reloads_the_board_is_the_texts_and_no_draft_is
         let mut put_aside: Vec<String> = Vec::new();
         for _ in 0..30 {
             let before = tab.model.text.clone();
+            let was_draft = drafts().contains(&before);
             let choice = below(16);
             match choice {
                 0 | 1 => tab.act(Action::StartOver),
@@ -149,7 +150,8 @@ fn after_any_taps_typing_undo_and_reloads_the_board_is_the_texts_and_no_draft_is
             }
 
             if tab.model.text != before {
-                if choice <= 2 && is_own_work {
+                let is_put_aside = choice <= 1 || (choice == 2 && is_own_work);
+                if is_put_aside && was_draft {
                     put_aside.push(before);
                 }
                 is_own_work = choice >= 5;
@@ -189,6 +191,17 @@ fn a_step_after_a_wait_and_a_reload_comes_after_that_wait() {
         tab.model.text
     );
     assert_eq!(parse(&tab.model.text).diagnostics, []);
+}
+
+#[test]
+fn starting_over_keeps_the_fixed_story_and_makes_no_draft_of_its_own() {
+    let mut tab = Tab::open();
+    tab.act(Action::Tap(Tap::Wait));
+    let tapped = tab.model.text.clone();
+    let fixed = tapped.replace("accepts any", "accepts token >= seen");
+    tab.act(Action::Follow(fixed.clone()));
+    tab.act(Action::StartOver);
+    assert_eq!(drafts(), [tapped, fixed]);
 }
 
 #[test]

@@ -6,9 +6,14 @@ use fencelab::{
     edit::taps::{Position, Tap, only_scene},
     ids::StoreId,
     store::Policy,
-    timeline::{Timeline, set_policy},
+    timeline::{
+        Timeline,
+        ast::{Action, Statement},
+        set_policy,
+    },
 };
 use fencelab_diagram::controls::Slider;
+use std::collections::BTreeSet;
 
 impl Model {
     /// Where the machines are: at the playhead, or else where the story goes on.
@@ -57,14 +62,22 @@ impl Model {
             return;
         }
         // A story that was only begun would forget what the other workers write.
-        let writes = |timeline: &Timeline| timeline.cast.values.len();
-        let has_other_stores = self.earlier_story.timeline.cast.stores != self.story.cast().stores;
-        if has_other_stores || writes(self.story.timeline()) >= writes(&self.earlier_story.timeline)
-        {
+        let earlier = &self.earlier_story.timeline;
+        let has_other_stores = earlier.cast.stores != self.story.cast().stores;
+        if has_other_stores || writers(self.story.timeline()).is_superset(&writers(earlier)) {
             self.earlier_story = self.story.parsed.clone();
         }
         self.playback = None;
         self.stand = None;
         self.change(only_scene(&self.story.parsed), None);
     }
+}
+
+/// The names of the workers that write.
+fn writers(timeline: &Timeline) -> BTreeSet<&str> {
+    let writers = timeline.lines.iter().filter_map(|line| match line.statement {
+        Statement::Do(worker, Action::Write(_)) => Some(timeline.cast.client(worker).raw()),
+        _ => None,
+    });
+    writers.collect()
 }

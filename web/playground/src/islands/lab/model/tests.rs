@@ -3,7 +3,7 @@
 use super::*;
 use crate::islands::lab::action::{Action, Direction, Pull};
 use fencelab::{ids::StoreId, sim::EventId, store::Policy, verdict::Outcome};
-use fencelab_diagram::story::{Lane, Way};
+use fencelab_diagram::story::Way;
 use std::assert_matches;
 use yew::Reducible;
 

@@ -53,7 +53,7 @@ pub fn use_axis_in_view(figure: &NodeRef, model: &Model, layout: &Layout) {
         if let Some(bottom) = bottom
             && let Some(view) = figure.cast::<Element>().and_then(|figure| figure.parent_element())
         {
-            view.set_scroll_top(view.scroll_top().max(bottom - view.client_height()));
+            view.set_scroll_top(bottom - view.client_height());
         }
     });
 }
