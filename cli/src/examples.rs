@@ -29,7 +29,7 @@ fn text(code: Code) -> Option<&'static str> {
         Code::UnknownSetting => "lock L  leese 10s\n",
         Code::UnknownPolicy => "store S  accepts token > sean\n",
         Code::UnknownTokenSource => "lock L  tokens 41\n",
-        Code::MissingDuration => "lock L\nA pause\n",
+        Code::MissingDuration => "lock L\nA work\n",
         Code::NoUnit => "lock L\nA pause 30\n",
         Code::BadDuration => "lock L\nA pause 1,500s\n",
         Code::DurationTooLong => "lock L\nA pause 25h\n",
