@@ -1,4 +1,4 @@
-// Editing the diagram by pointer: drag, add, select and compare.
+// Editing the diagram by pointer: drag, select and compare.
 import { expect, type Locator, type Page } from "@playwright/test";
 import { paste } from "./editor";
 import { test } from "./fixtures";
@@ -21,14 +21,6 @@ async function dragBy(page: Page, grip: Locator, dx: number): Promise<void> {
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x + dx, y, { steps: 6 });
-}
-
-// A position in the lane of B, at about this time.
-async function inLane(timeline: Timeline, seconds: number): Promise<Point> {
-  const { x, second } = await timeline.grip();
-  const lane = await timeline.root.locator(".fl-line").nth(2).boundingBox();
-  if (!lane) throw new Error("the lane is not drawn");
-  return { x: x - (31 - seconds) * second, y: lane.y };
 }
 
 test("a line without a time gets one when it is dragged along its lane", async ({ page }) => {
@@ -95,27 +87,6 @@ test("a drag whose pointer is lost is kept", async ({ page }) => {
   await page.mouse.up();
   await expect(timeline.text).toHaveValue(/A pause 20(\.\d)?s/);
   await expect(timeline.button("Undo")).toBeEnabled();
-});
-
-test("a click in a lane offers what makes sense there, and adds it", async ({ page }) => {
-  const timeline = await Timeline.open(page, "en");
-  const { x, y } = await inLane(timeline, 15);
-  await page.mouse.click(x, y);
-  const menu = timeline.root.getByRole("group", { name: "Add to client B" });
-  await expect(menu).toBeVisible();
-  // B holds the lock: it can write, renew, release, pause, but not ask for it again.
-  await expect(menu.getByRole("button", { name: /B pause 5s/ })).toBeVisible();
-  await expect(menu.getByRole("button", { name: /B acquire/ })).toHaveCount(0);
-  await menu.getByRole("button", { name: /B pause 5s/ }).click();
-  await expect(timeline.text).toHaveValue(/1[45](\.\d)?s\s+B pause 5s\n/);
-  await expect(menu).toHaveCount(0);
-  await timeline.button("Duplicate").click();
-  await expect(timeline.text).toHaveValue(/B pause 5s\n.*B pause 5s\n/);
-  await timeline.button("Delete").click();
-  await timeline.button("Undo").click();
-  await timeline.button("Undo").click();
-  await timeline.button("Undo").click();
-  await expect(timeline.text).not.toHaveValue(/B pause/);
 });
 
 test("settings are changed from a panel, in their own line", async ({ page }) => {

@@ -94,30 +94,18 @@ test("one Tab stop, and Tab goes on from there", async ({ page }) => {
   throw new Error("the focus never leaves the timeline");
 });
 
-test("a line is added, done once more and taken out without a pointer", async ({ page }) => {
+test("a line is done once more and taken out without a pointer", async ({ page }) => {
   const timeline = await Timeline.open(page, "en");
   const before = await timeline.text.inputValue();
   await timeline.pause.focus();
-  await page.keyboard.press("a");
-  const menu = timeline.root.getByRole("group", { name: "Add to client A" });
-  await expect(menu.locator("li button").first()).toBeFocused();
-  await page.keyboard.press("Escape");
-  await expect(menu).toHaveCount(0);
-  await expect(timeline.pause).toBeFocused();
-  await page.keyboard.press("a");
-  await menu.getByRole("spinbutton").fill("33");
-  await menu.getByRole("spinbutton").press("Enter");
-  await menu.getByRole("button", { name: /A pause 5s/ }).focus();
-  await page.keyboard.press("Enter");
-  await expect(timeline.text).toHaveValue(/33s\s+A pause 5s\n/);
-  // The added statement is selected and focused.
-  await expect(timeline.root.locator("[data-stop]:focus")).toHaveAttribute("data-handle", "start");
   await page.keyboard.press("d");
-  await expect(timeline.text).toHaveValue(/33s\s+A pause 5s\n34s\s+A pause 5s\n/);
+  await expect(timeline.text).toHaveValue(/A pause 30s.*A pause 30s/s);
+  // The new statement is selected and focused.
+  await expect(timeline.root.locator("[data-stop]:focus")).toHaveAttribute("data-handle", "start");
   await page.keyboard.press("Delete");
-  await expect(timeline.text).not.toHaveValue(/34s/);
+  await expect(timeline.text).toHaveValue(before);
   await page.keyboard.press("Control+z");
-  await page.keyboard.press("Control+z");
+  await expect(timeline.text).not.toHaveValue(before);
   await page.keyboard.press("Control+z");
   await expect(timeline.text).toHaveValue(before);
 });

@@ -77,6 +77,7 @@ test.describe("on a phone", () => {
     await page.keyboard.type("illing 1");
     await lab.root.getByLabel("Value 2").fill("refunded");
     await expect(lab.text).toHaveValue(/client "Billing 1".*"Billing 1" acquire.*B write "refunded"/s);
+    await lab.root.locator(".fl-rename > summary").tap();
     await lab.showPanel("machines");
     await expect(lab.root.getByLabel("Worker 1")).toBeHidden();
     await expect(lab.headline).toHaveAttribute("data-outcome", "in-order");

@@ -46,7 +46,7 @@ for (const lang of LANGS) {
       await expect(entry).toBeInViewport();
       await expect(page.locator("fencelab-timeline pre")).toContainText("A pause 18s");
       await page.goto(`/${lang}/lab/`);
-      await expect(page.locator(".fl-svg")).toBeInViewport({ ratio: 1 });
+      await expect(page.locator(".fl-figure .fl-svg")).toBeInViewport({ ratio: 1 });
     });
   });
 

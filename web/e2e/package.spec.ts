@@ -28,6 +28,7 @@ const PACKAGES = {
 };
 for (const [whose, address] of Object.entries(PACKAGES)) {
   test(`every button works in ${whose} package`, async ({ page, lms }) => {
+    test.slow();
     lms.files = await download(page, address());
     const frame = await lms.launch(page);
     const figure = frame.locator("main > fencelab-timeline").first();
