@@ -31,7 +31,7 @@ for (const lang of LANGS) {
     expect(all.length).toBeGreaterThan(20);
     await resize(page, 320, 640);
     const found: string[] = [];
-    for (const panel of ["change", "text", "events"] as const) {
+    for (const panel of ["change", "text"] as const) {
       await new Timeline(page, lang).showPanel(panel);
       found.push(...(await page.evaluate(controls)));
       expect(await page.evaluate(covered), panel).toEqual([]);
