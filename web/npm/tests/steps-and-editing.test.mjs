@@ -156,6 +156,6 @@ test("with `machines`, a reader is the workers, and the page hears of each step"
   await start();
   await figure.getByRole("button", { name: "B: Acquire" }).tap();
   await figure.getByText("held by B").waitFor();
-  await tab.waitForFunction(() => document.querySelector("fencelab-timeline").text.endsWith("0s  B acquire"));
+  await tab.waitForFunction(() => document.querySelector("fencelab-timeline").text.endsWith("B acquire\nnow 0s"));
   assert.ok(await tab.evaluate("document.documentElement.scrollWidth <= innerWidth"));
 });
