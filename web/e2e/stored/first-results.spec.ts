@@ -57,7 +57,8 @@ for (const [source, load] of Object.entries(SOURCES)) {
     await lab.showPanel("machines");
     await expect(lab.text).toHaveValue(tapped.paused.text);
     for (const tap of tapped.paused.nextTaps) await button(lab.root, tap).click();
-    await expect(lab.text).toHaveValue(tapped.paused.textAfterward);
+    // A tap also writes the board's clock, which that release kept outside the text.
+    await expect(lab.text).toHaveValue(`${tapped.paused.textAfterward}now 14s\n`);
     await expect(lab.headline).toHaveAttribute("data-outcome", tapped.paused.outcomeAfterward);
 
     // The oldest draft comes last.
