@@ -27,7 +27,7 @@ use crate::{
     timeline::{
         ast::{Action, ClientFault, LockFault, Span, Statement, StoreFault, Timeline},
         editor::{append_to_line, set_time},
-        grammar::Parsed,
+        grammar::{Parsed, parse_as_typed},
         words::{Edit, spells},
     },
 };
@@ -160,7 +160,7 @@ impl<'a> Taps<'a> {
         let midway = Some(at).filter(|at| *at < last_start(self.run));
         let text = self.parsed.text();
         let text = match tap {
-            Tap::Lease(lock, length) => self.with_lease(*lock, *length),
+            Tap::Lease(lock, length) => self.with_moved_now(self.with_lease(*lock, *length)),
             Tap::Setting(edit) => edit.apply(text),
             Tap::AddWorker => self.add_worker()?.apply(text),
             Tap::RemoveWorker(name) => self.without_worker(name)?,
@@ -235,6 +235,14 @@ impl<'a> Taps<'a> {
         let keeps =
             spans.rfind(|span| span.end <= line.span.end && spells(span.of(text), "keeps"))?;
         Some(Edit { span: Span { end: keeps.start, ..keeps }, text: format!("{length} ") })
+    }
+
+    /// After the steps have moved, `now` stays as far behind the last one as it was.
+    fn with_moved_now(&self, text: String) -> String {
+        let Some(now) = self.parsed.figure().now else { return text };
+        let waited = now.at.minus(last_start(self.run));
+        let moved_run = crate::run(&parse_as_typed(&text).timeline);
+        with_now(&text, last_start(&moved_run).plus(waited))
     }
 
     fn with_lease(&self, lock: LockId, length: Ms) -> String {

@@ -31,6 +31,7 @@ mod running;
 pub(crate) mod stand_in;
 mod statement;
 mod unroll;
+mod wait;
 
 pub(crate) use code::Op;
 pub use code::{Condition, Instruction, Program, Reply, Worker};
@@ -44,3 +45,4 @@ pub use positions::Position;
 pub(crate) use running::{LockView, RunningWorker};
 #[doc(hidden)]
 pub use stand_in::StandIn;
+pub use wait::Wait;

@@ -43,7 +43,7 @@ fn a_wrong_caption_has_one_error_in_both_languages() {
     for (lines, english, chinese) in [
         ("lock M  caption \"x\"", "nothing happens in this line", "这一行没有事件"),
         ("title \"T\"  caption \"x\"", "nothing happens in this line", "这一行没有事件"),
-        ("expect S empty  caption \"x\"", "nothing happens in this line", "这一行没有事件"),
+        ("always S >= 0  caption \"x\"", "nothing happens in this line", "这一行没有事件"),
         ("A acquire\ncaption \"x\"", "a line of its own", "不能单独占一行"),
         ("A acquire  caption \"x\"  caption \"y\"", "twice", "两次"),
         ("A acquire  caption \" \"", "is empty", "是空的"),

@@ -213,6 +213,8 @@ fn a_longer_lease_moves_the_steps_that_waited_for_it() {
         .after(&longer);
     assert_eq!(story.steps(), ["0s A acquire", "30s lease expires", "31s B acquire"]);
     assert_eq!(story.position.at, Ms(31_000));
+    let shorter = story.after(&[Tap::Wait, Tap::Lease(LockId(0), Ms(5_000))]);
+    assert!(shorter.parsed.text().ends_with("B acquire\nnow 7s\n"), "{}", shorter.parsed.text());
     assert_eq!(
         Story::new("lock L # mine").after(&longer).parsed.text(),
         "lock L  lease 30s # mine"

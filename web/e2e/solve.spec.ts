@@ -9,7 +9,9 @@ const LESSONS = new URL("../../lessons/", import.meta.url);
 const EXERCISES = readdirSync(LESSONS)
   .filter((name) => /^\d/.test(name))
   .flatMap((lesson) =>
-    readFileSync(new URL(`${lesson}/lesson.toml`, LESSONS), "utf8")
+    ["lesson.toml", "former.toml"]
+      .map((name) => readFileSync(new URL(`${lesson}/${name}`, LESSONS), "utf8"))
+      .join("")
       .split("[[quiz.items]]")
       .flatMap((item) => {
         const [id, kind] = [/^id = "(.+)"/m.exec(item)?.[1], /^kind = "(break|fix|place|order)"/m.exec(item)?.[1]];

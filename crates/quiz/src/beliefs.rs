@@ -37,3 +37,18 @@ pub fn misspelt(id: &str) -> Option<&'static str> {
     // Short words are often a letter apart.
     (closest != id && distance(&closest) <= closest.len() / 6).then_some(closest)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_belief_has_the_tokens_or_the_prices_of_our_own_story() {
+        for CourseBelief { id, belief, answer, fix } in BELIEFS {
+            let words = [*belief, *answer, *fix].concat().concat();
+            for ours in ["41", "42", "90", "95", "price", "价格"] {
+                assert!(!words.contains(ours), "{id} says {ours}");
+            }
+        }
+    }
+}

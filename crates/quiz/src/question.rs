@@ -128,7 +128,9 @@ fn choice(
     texts: &mut Texts,
 ) -> Choice<String> {
     let passages = [Passage::Paragraph { spans }].into_iter().chain(more).collect();
-    Choice { id, text: texts.add(passages), feedback: texts.add(feedback), belief, figure: None }
+    let text = texts.add(passages);
+    let keeps_place = fencelab_lesson::question::refers_to_others(&text);
+    Choice { id, text, feedback: texts.add(feedback), belief, figure: None, keeps_place }
 }
 
 fn plain_choice(options: Vec<DraftOption>, texts: &mut Texts) -> Choose<String> {

@@ -136,6 +136,23 @@ pub enum FinalClaim {
     LastRejected(ClientId, Option<ReasonKind>),
 }
 
+impl FinalClaim {
+    /// The time that it's about. `None` is the end of the run.
+    #[must_use]
+    pub fn time(self) -> Option<Ms> {
+        match self {
+            Self::ViolatedAt(_, at) => Some(at),
+            Self::Value(.., at)
+            | Self::Watermark(.., at)
+            | Self::Believes(.., at)
+            | Self::Holder(.., at) => at,
+            Self::Holds(_) | Self::Violated(_) | Self::LastAccepted(_) | Self::LastRejected(..) => {
+                None
+            }
+        }
+    }
+}
+
 impl DenialKind {
     /// The reason as a word. Waiting in the queue isn't a denial, and a timeline's lock always has a lease.
     pub(crate) fn of(denied: Denied) -> Option<Self> {

@@ -122,13 +122,13 @@ fn declared_peers<'t>(text: &'t str, lines: &[SourceLine]) -> BTreeSet<&'t str> 
     peers
 }
 
-/// The errors of the captions that can't be steps. `statements` are the numbers of the lines with one, in order.
-pub(super) fn caption_errors(captions: &[Caption], statements: &[u32]) -> Vec<Diagnostic> {
+/// The errors of the captions that can't be steps. `steps` are the numbers of the lines with a statement or an `expect`, in order.
+pub(super) fn caption_errors(captions: &[Caption], steps: &[u32]) -> Vec<Diagnostic> {
     let mut errors = Vec::new();
     for (place, caption) in captions.iter().enumerate().take(CAPTIONS_MAX + 1) {
         let problem = if place == CAPTIONS_MAX {
             Habit::TooManyCaptions { most: CAPTIONS_MAX }.into()
-        } else if statements.binary_search(&caption.line).is_err() {
+        } else if steps.binary_search(&caption.line).is_err() {
             Habit::CaptionWithoutEvent.into()
         } else if place > 0 && captions[place - 1].line == caption.line {
             Problem::GivenTwice { word: "caption".into() }

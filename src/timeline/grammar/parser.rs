@@ -108,7 +108,9 @@ impl<'t> Parser<'t> {
             }
         }
 
-        let numbers: Vec<u32> = statements.iter().map(|cursor| cursor.peek().line).collect();
+        let mut numbers: Vec<u32> =
+            statements.iter().chain(&expects).map(|cursor| cursor.peek().line).collect();
+        numbers.sort_unstable();
         for error in caption_errors(&self.figure.captions, &numbers) {
             if !self.has_too_many_errors() {
                 self.diagnostics.push(error);

@@ -17,6 +17,13 @@ pub fn text(file: &str) -> String {
     fs::read_to_string(lessons().join(file)).expect(file)
 }
 
+/// A page's `lesson.toml` and, if it has one, its `former.toml`.
+pub fn settings(folder: &str) -> Vec<Table> {
+    let files = ["lesson.toml", "former.toml"].map(|name| format!("{folder}{name}"));
+    let present = files.iter().filter(|file| lessons().join(file).is_file());
+    present.map(|file| text(file).parse().expect(file)).collect()
+}
+
 /// The Markdown files in a folder of `lessons/` and below. `folder` is empty, or ends in a slash.
 pub fn all(folder: &str) -> Vec<String> {
     let mut files = Vec::new();

@@ -15,10 +15,11 @@ export function inSeededOrder<Item>(items: Item[], name: (item: Item) => string,
 }
 
 export function withSeededOptions(question: Question, name: (choice: Choice) => string, seed: string): Question {
-  const seeded = <Part extends { options: { choice: Choice }[] }>(part: Part): Part => ({
-    ...part,
-    options: inSeededOrder(part.options, ({ choice }) => name(choice), seed),
-  });
+  const seeded = <Part extends { options: { choice: Choice }[] }>(part: Part): Part => {
+    const free = part.options.filter(({ choice }) => !choice.keeps_place);
+    const kept = part.options.filter(({ choice }) => choice.keeps_place);
+    return { ...part, options: [...inSeededOrder(free, ({ choice }) => name(choice), seed), ...kept] };
+  };
   const { kind } = question;
   if ("claim" in kind) return { ...question, kind: { claim: seeded(kind.claim) } };
   if ("choose" in kind) return { ...question, kind: { choose: seeded(kind.choose) } };

@@ -80,7 +80,9 @@ export function shuffleStatic(student?: string): void {
   seed = fixed || (student ?? keptSeed()) || undefined;
   const choices = [...document.querySelectorAll(CHOICES)];
   const written = choices.map(nameOf);
-  for (const choice of inOrder(choices, nameOf)) choice.parentElement?.append(choice);
+  const free = choices.filter((choice) => !choice.hasAttribute("data-keeps-place"));
+  const kept = choices.filter((choice) => choice.hasAttribute("data-keeps-place"));
+  for (const choice of [...inOrder(free, nameOf), ...kept]) choice.parentElement?.append(choice);
   addEventListener("beforeprint", () => {
     for (const choice of document.querySelectorAll<HTMLElement>(CHOICES))
       choice.style.setProperty("--written", String(written.indexOf(nameOf(choice))));

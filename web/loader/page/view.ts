@@ -47,7 +47,14 @@ export function focusOn(element: HTMLElement | null | undefined): void {
   if (self === top || document.hasFocus()) element?.focus({ preventScroll: true });
 }
 
+// Nobody can answer a guess on paper, so its solved picture follows it there.
+function addSolvedGuesses(): void {
+  for (const solved of document.querySelectorAll<HTMLTemplateElement>(".predict > template"))
+    solved.replaceWith(solved.content);
+}
+
 export function printAll(): void {
+  addEventListener("beforeprint", addSolvedGuesses);
   addEventListener("beforeprint", () => showAll(document, true));
   addEventListener("afterprint", () => showAll(document, false));
 }

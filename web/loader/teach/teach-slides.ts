@@ -1,17 +1,8 @@
 // The slides of a class: keys and links lead from one to the next.
 
 import type { Tools } from "../page/notes";
+import { direction, OTHER_KEYS, PAGE_KEYS, TYPED, zoomToFit } from "../page/slide";
 import { SlideStages } from "./slide-stages";
-
-// Where keys are for typing, and where else some do something of their own.
-const TYPED = "textarea, select, [contenteditable], input:not([type='radio'], [type='checkbox'])";
-const OWN: Record<string, string> = {
-  ArrowRight: "textarea, select, input",
-  ArrowLeft: "textarea, select, input",
-  " ": "textarea, select, input, button, summary",
-};
-// A presenter's remote control sends these, wherever the focus is. The arrows up and down scroll, as everywhere.
-const PAGES = ["PageDown", "PageUp"];
 
 // Figures need this much room, in CSS pixels. In a smaller window, slides are read like any page.
 // On a projector that's 1280 pixels wide, their labels of 12 pixels become 20.
@@ -19,18 +10,13 @@ const NARROWEST = 760;
 // Smaller text can't be read from the last row: a slide with more than that has to be scrolled.
 const LEAST = 0.85;
 
-const direction = ({ key, shiftKey }: KeyboardEvent): number => (["PageUp", "ArrowLeft"].includes(key) === shiftKey ? 1 : -1);
-
 // Whether the window has room for all of a slide.
 const fits = (slide: Element): boolean => slide.getBoundingClientRect().height <= innerHeight + 1;
 
 // Shows everything on a slide as large as the window allows.
 function fit(slide: HTMLElement): void {
-  for (let zoom = innerWidth / NARROWEST; zoom >= LEAST && innerWidth >= NARROWEST; zoom -= 0.05) {
-    slide.style.setProperty("--zoom", zoom.toFixed(2));
-    if (fits(slide)) return;
-  }
-  slide.style.setProperty("--zoom", "1");
+  const isZoomed = innerWidth >= NARROWEST && zoomToFit(slide, innerWidth / NARROWEST, LEAST, () => fits(slide));
+  if (!isZoomed) slide.style.setProperty("--zoom", "1");
 }
 
 export function open(slides: HTMLElement, tools: Tools): void {
@@ -78,7 +64,7 @@ export function open(slides: HTMLElement, tools: Tools): void {
     const { top, bottom } = all[at]?.getBoundingClientRect() ?? new DOMRect();
     // What's left of a slide that doesn't fit comes first.
     const left = steps > 0 ? bottom - innerHeight : -top;
-    if (PAGES.includes(event.key) && left > 8) scrollBy(0, steps * Math.min(left, innerHeight * 0.8));
+    if (PAGE_KEYS.includes(event.key) && left > 8) scrollBy(0, steps * Math.min(left, innerHeight * 0.8));
     else go(at + steps);
   };
   const isFor = (event: KeyboardEvent, own: string): boolean =>
@@ -91,12 +77,12 @@ export function open(slides: HTMLElement, tools: Tools): void {
   // Before a handle of a figure gets them.
   const early = (event: KeyboardEvent): void => {
     if (event.key === "Tab") hasClicked = false;
-    const isOurs = PAGES.includes(event.key) || (hasClicked && event.key in OWN);
+    const isOurs = PAGE_KEYS.includes(event.key) || (hasClicked && event.key in OTHER_KEYS);
     if (isOurs && isFor(event, TYPED)) turn(event, direction(event));
   };
   addEventListener("keydown", early, true);
   addEventListener("keydown", (event) => {
-    const own = OWN[event.key];
+    const own = OTHER_KEYS[event.key];
     // What a figure does with a key, it has done by now.
     if (own === undefined || event.defaultPrevented || !isFor(event, own)) return;
     turn(event, direction(event));

@@ -24,8 +24,9 @@ export function fillRoot(root: ShadowRoot, page: HTMLElement, onColourChange: ()
   // mdBook and slides turn the page at an arrow key, and can't see that a control in a shadow root has the focus.
   page.addEventListener("keydown", (event) => {
     if (!isElement(event.target)) return;
-    // A key that no step has used, as after the last one, still turns the page.
-    const isUsed = event.defaultPrevented || event.target.matches("input, [role=slider], .fl-quiz *");
+    // Only on a slide does a key that nothing has used go on to the next page.
+    const isUsed =
+      !page.hasAttribute("data-stage") || event.defaultPrevented || event.target.matches("input, [role=slider]");
     // They also have shortcuts on letters and on the space bar.
     const isTyped = event.target.matches("textarea");
     if (isTyped || (isUsed && event.key.startsWith("Arrow"))) event.stopPropagation();

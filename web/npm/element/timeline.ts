@@ -15,6 +15,7 @@ import { loadModule, type Module } from "./module";
 import { whenNear } from "./near";
 import { PastedBlock } from "./pasted";
 import { adoptProperty, Base, CAN_DRAW, fillRoot, languageOf } from "./shadow";
+import { Slide } from "./slide";
 import { STILL_WIDTH, stillFigure } from "./still";
 import { ShadowStyle } from "./style";
 import { inTurn } from "./turns";
@@ -25,7 +26,7 @@ const STYLE = new ShadowStyle(css, "fl-card");
 const FIRST_WIDTH = 720;
 
 export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "step"> {
-  static observedAttributes = ["text", "lang", "theme", "loading", "verdict", ...OPTIONS];
+  static observedAttributes = ["text", "lang", "theme", "loading", "verdict", "slide", ...OPTIONS];
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #card = make("div", "fl-card");
@@ -51,6 +52,9 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "s
   // Set once the element waits for its turn.
   #module: Module | undefined;
   #stopWaiting: (() => void) | undefined;
+  #slide: Slide | undefined;
+  // Whether a slide keeps the outcome for a later stage.
+  #isOutcomeAhead = false;
 
   constructor() {
     super();
@@ -92,6 +96,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "s
     addEventListener("fencelab-panic", this.#showPanic);
     addEventListener("beforeprint", this.#showStill);
     this.#applyTheme();
+    this.#applySlide();
     void this.#update();
   }
 
@@ -100,6 +105,7 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "s
     removeEventListener("beforeprint", this.#showStill);
     this.#stopWaiting?.();
     this.#stopWaiting = undefined;
+    this.#applySlide();
     void this.#update();
   }
 
@@ -108,13 +114,36 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "s
 
     if (name === "theme") this.#applyTheme();
     else if (name === "text") this.text = value;
-    else if (name === "verdict") this.#applyVerdict(value?.toLowerCase() === "hidden");
+    else if (name === "verdict") this.#applyVerdict();
+    else if (name === "slide") this.#applySlide();
     else void this.#update();
   }
 
-  #applyVerdict(isHidden: boolean): void {
+  #applyVerdict(): void {
+    const isHidden = this.#isOutcomeAhead || this.getAttribute("verdict")?.toLowerCase() === "hidden";
     this.#card.classList.toggle("fl-untold", isHidden);
     this.#figure?.hide_outcome(isHidden);
+  }
+
+  #applySlide(): void {
+    // React and Vue may write `slide={false}` as a text.
+    const isOnSlide = CAN_DRAW && this.isConnected && ![null, "false"].includes(this.getAttribute("slide"));
+    if (!isOnSlide) {
+      this.#slide?.end();
+      this.#slide = undefined;
+      return;
+    }
+
+    this.#slide ??= new Slide(this, this.#card, {
+      showStep: (step) => {
+        this.step = step;
+      },
+      hideOutcome: (isHidden) => {
+        this.#isOutcomeAhead = isHidden;
+        this.#applyVerdict();
+      },
+    });
+    if (this.#shownStep) this.#slide.follow(this.#shownStep, this.#isChinese);
   }
 
   // A figure reports once it has started, and only then is the number of its steps known.
@@ -299,6 +328,8 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "s
     const before = this.#shownStep;
     const detail = { step: step ?? null, count, caption: caption ?? null };
     this.#shownStep = detail;
+    // Yew is still drawing, and a slide may change the figure.
+    queueMicrotask(() => this.#applySlide());
     if (!before) {
       this.#showRequestedStep();
       return;

@@ -95,6 +95,8 @@ export interface FencelabAttributes {
   editable?: boolean | "" | undefined;
   /** Shows the three machines, with buttons for each worker. The text's `expect` lines are the reader's tasks. */
   machines?: boolean | "" | undefined;
+  /** Fills its box on a slide, and shows one caption at a time. The deck's keys go through the steps. */
+  slide?: boolean | "" | undefined;
   /** Hides the outcome, the store's answers, the slider's colours and the captions. */
   verdict?: "hidden" | undefined;
   /** `"eager"` starts a figure at once, however far it is from the reader. */

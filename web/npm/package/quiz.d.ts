@@ -85,12 +85,17 @@ export interface FencelabQuizAttributes {
   theme?: "light" | "dark" | undefined;
   /** Gives everybody the same order of options. */
   seed?: string | undefined;
+  /** Keeps the options as they're written. */
+  order?: "written" | undefined;
   /** Which answer to a question counts: `"best"` unless given. */
   attempts?: "first" | "best" | undefined;
 }
 
 /** Replaces each `fencelab-quiz` and `timeline` code block in `root`, or in the page, by its element, unless it's another tool's. Gives those elements. */
 export function startCodeBlocks(root?: ParentNode): Promise<HTMLElement[]>;
+
+/** A plugin for reveal.js, which starts the blocks of its Markdown. List it before `RevealMarkdown`. */
+export const reveal: { id: string; init(deck: unknown): void };
 
 declare global {
   interface HTMLElementTagNameMap {

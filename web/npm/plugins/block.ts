@@ -100,7 +100,7 @@ function renderBlock(block: Block, options: FencelabMarkdownOptions): Rendered {
   if (isSolution(block)) return { kind: "element", element: element("div", { hidden: "hidden" }), warnings: [] };
 
   const isFigure = block.language === "timeline";
-  const attributes: Record<string, string> = isFigure ? { lang: "en" } : {};
+  const attributes: Record<string, string> = {};
   if (options.lang) attributes["lang"] = options.lang;
   if (options.theme) attributes["theme"] = options.theme;
   Object.assign(attributes, Object.fromEntries(block.attributes));
@@ -120,7 +120,7 @@ function renderBlock(block: Block, options: FencelabMarkdownOptions): Rendered {
   return { ...rendered, warnings: [...warnings, ...rendered.warnings] };
 }
 
-// Without a `lang`, the live quiz has the page's language. A plugin can't see that, and goes by the author's words.
+// Without a `lang`, the live element has the page's language. A plugin can't see that, and goes by the author's words.
 function speaksChinese(lang: string | undefined, text: string): boolean {
   return lang === undefined ? /\p{Script=Han}/u.test(text) : isChineseTag(lang);
 }

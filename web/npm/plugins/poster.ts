@@ -20,8 +20,9 @@ const RULES = "display:flex;flex-wrap:wrap;column-gap:6.4px;font-size:14px";
 const RULE = "box-sizing:border-box;min-height:44px;padding:7.4px 14.6px";
 const BUTTONS = "height:48.8px";
 
-// A style attribute can't have a container query. These two columns wrap below 736 pixels, as the live ones do.
-const COLUMNS = "display:flex;flex-wrap:wrap;align-items:flex-start";
+// A style attribute can't have a container query. These two columns wrap below 736 pixels, as the live ones do, and the
+// list then goes below the picture.
+const COLUMNS = "display:flex;flex-wrap:wrap-reverse;align-items:flex-end";
 const COLUMN = "flex-basis:calc((736px - 100%) * 999);min-width:0";
 const STEPS = "margin:0;padding:0 0 30.2px 44px;list-style:decimal";
 const STEP =
@@ -52,8 +53,8 @@ export function posterView(poster: Poster, isChinese: boolean, hidesOutcome: boo
     return element("div", card, ...title, element("div", { style: TASKS }, ...tasks), outcomes, drawing, ...controls);
   }
 
-  // Below its picture, the live figure repeats each step but the last.
-  const repeated = poster.captions.slice(0, -1).map((caption) => spaceFor(caption, `${TASK};text-indent:29px`));
+  // Below its picture, the live figure repeats each step.
+  const repeated = poster.captions.map((caption) => spaceFor(caption, `${TASK};text-indent:29px`));
   const figure = element(
     "div",
     { style: `flex-grow:6;${COLUMN}` },

@@ -15,12 +15,14 @@ export function renderTimeline(
   width = WIDTH,
 ): Rendered {
   const theme = attributes["theme"]?.toLowerCase() === "dark" ? "dark" : "light";
-  const answer = posterOf(text, attributes, { lang: isChinese ? "zh" : "en", theme, width });
+  // On a slide, the picture mustn't give the ending away before the figure starts.
+  const shown = "slide" in attributes && !("machines" in attributes) ? { ...attributes, verdict: "hidden" } : attributes;
+  const answer = posterOf(text, shown, { lang: isChinese ? "zh" : "en", theme, width });
   if (answer.kind === "mistakes") {
     const mistakes = answer.mistakes.map((parts) => ({ line: 0, message: parts.filter(Boolean).join("\n") }));
     return { kind: "mistakes", note: notes(answer.mistakes), keepsCode: true, mistakes, warnings: [] };
   }
-  const poster = posterView(answer, isChinese, attributes["verdict"] === "hidden");
+  const poster = posterView(answer, isChinese, shown["verdict"] === "hidden");
   const figure = element("fencelab-timeline", { ...attributes, text, style: HOST }, poster);
   return { kind: "element", element: figure, warnings: [] };
 }

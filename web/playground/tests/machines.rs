@@ -119,6 +119,15 @@ async fn each_box_shows_the_state_after_a_tap() {
 }
 
 #[wasm_bindgen_test]
+async fn the_sentence_tells_of_a_write_that_arrives_with_another_step() {
+    let slow = format!("{SCENE}0s A acquire\n1s A write \"90\" delay 2s\nnow 2s");
+    let block = block(&slow, Vec::new(), Lang::En).await;
+    block.tap(&["B pause"]).await;
+    block.shows(SENTENCE, "B is paused");
+    block.shows(SENTENCE, "90");
+}
+
+#[wasm_bindgen_test]
 async fn switching_the_rule_replays_the_taps_and_undo_takes_each_back() {
     let block = block(SCENE, Vec::new(), Lang::En).await;
     block.tap(&LOSE_PRICE).await;

@@ -7,11 +7,14 @@ use crate::{
     story::{Reveal, Story},
 };
 use fencelab::{program::Document, time::Ms, wording::Lang};
+use fencelab_lesson::has_tokens;
 
 /// The diagram of a valid timeline alone, `width` pixels wide. A slider shows the outcome for each value
 /// of one of its numbers.
 pub fn drawing(text: &str, lang: Lang, width: u32, has_slider: bool) -> Shape {
-    let story = &Story::of_document(&Document::parse(text));
+    let mut story = Story::of_document(&Document::parse(text));
+    story.draws_tokens = has_tokens(story.timeline());
+    let story = &story;
     let view = View { all: true, ..View::whole(f64::from(width)) };
     let slider = if has_slider { pick_slider(story) } else { Slider::default() };
     let layout = match slider.handle() {

@@ -35,7 +35,7 @@ use fencelab::{
 };
 use frame::{axis, lanes, notes, step_numbers};
 use marks::{
-    bars,
+    bars, clocks,
     drawn::Drawn,
     events, harm, requests,
     water::{self, Tank},
@@ -168,6 +168,7 @@ fn without_names(canvas: &Canvas) -> Shape {
     let answers = requests::answers(canvas, &requests);
     let harm = harm::view(canvas);
     let words = events::words(canvas);
+    let clocks = clocks::view(canvas);
     let water = water::view(canvas);
     let labels = axis::labels(canvas);
     let is_old = !story.parsed.is_readable() || controls.is_some_and(|controls| controls.is_old);
@@ -185,7 +186,7 @@ fn without_names(canvas: &Canvas) -> Shape {
         .with(bars.class("fl-bars-part"))
         .with(arrows.class("fl-requests-part"))
         .with(dots.class("fl-dots-part"))
-        .with(words.with(labels).with(notes).class("fl-notes-part"))
+        .with(words.with(clocks).with(labels).with(notes).class("fl-notes-part"))
         .with(answers.class("fl-answers-part"))
         .with(harm.class("fl-harm-part"))
         .with(track::view(canvas).class("fl-track-part"))

@@ -1,6 +1,7 @@
 //! Turns the captions of a text into the steps of a case.
 
-use fencelab::{Run, printable::visible, sim::EventId, timeline::Parsed};
+use super::story_end;
+use fencelab::{Run, printable::visible, sim::EventId, time::Ms, timeline::Parsed};
 use std::collections::BTreeMap;
 
 /// The steps that a text's captions make, in the order in which they happen. A paused client's line may come last.
@@ -39,7 +40,7 @@ impl Captions {
 }
 
 /// The last thing that a line does at the moment when it runs, so a request that takes no time has its answer. A line
-/// that does nothing, such as a crashed client's, shows what has happened by its time.
+/// that does nothing, such as a crashed client's, shows what has happened by its time. So does an `expect` line.
 fn event_of_line(parsed: &Parsed, run: &Run, line: u32) -> Option<EventId> {
     let mut own = run.events.iter().filter(|event| event.line == Some(line));
     if let Some(first) = own.next() {
@@ -47,8 +48,16 @@ fn event_of_line(parsed: &Parsed, run: &Run, line: u32) -> Option<EventId> {
         return Some(last.unwrap_or(first).id);
     }
 
-    let place = parsed.timeline.lines.binary_search_by_key(&line, |line| line.number).ok()?;
-    let start = run.starts.get(place).copied().unwrap_or(run.end);
-    let seen = run.events.partition_point(|event| event.at <= start);
+    let time = time_of_line(parsed, run, line)?;
+    let seen = run.events.partition_point(|event| event.at <= time);
     run.events.get(seen.saturating_sub(1)).map(|event| event.id)
+}
+
+fn time_of_line(parsed: &Parsed, run: &Run, line: u32) -> Option<Ms> {
+    let timeline = &parsed.timeline;
+    if let Ok(place) = timeline.lines.binary_search_by_key(&line, |line| line.number) {
+        return Some(run.starts.get(place).copied().unwrap_or(run.end));
+    }
+    let expect = timeline.expects.iter().find(|expect| expect.number == line)?;
+    Some(expect.kind.time().unwrap_or_else(|| story_end(run)))
 }

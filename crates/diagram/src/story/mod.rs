@@ -36,7 +36,7 @@ use fencelab::{
     Headline, Run,
     edit::drag::{Handle, HandleKind, handles},
     ids::Cast,
-    program::{Document, StandIn},
+    program::{Document, StandIn, Wait},
     run,
     sim::{Event, EventId, EventKind},
     time::Ms,
@@ -65,6 +65,8 @@ pub struct Story {
     pub run: Run,
     /// A program's requests that the run has no event for, such as its checks.
     pub stand_ins: Vec<Event>,
+    /// A program's waits, which the run has no event for either.
+    pub waits: Vec<Wait>,
     /// What to tell first about the run.
     pub headline: Headline,
     /// The steps that its captions make.
@@ -114,9 +116,11 @@ impl Story {
         }
         // Their lines have the workers' own names.
         let stand_ins = StandIn::all(&parsed);
+        let waits = Wait::all(&parsed);
         rename(&mut parsed.timeline.cast, &names);
         let mut story = Self::of(Rc::new(parsed));
         story.stand_ins = StandIn::events(&stand_ins, &story.run);
+        story.waits = waits;
         story.draws_tokens = has_tokens(story.timeline());
         story.given_names = names.iter().map(|(_, given)| given.clone()).collect();
         story
@@ -148,6 +152,7 @@ impl Story {
         Self {
             captions: Captions::of(&parsed, &run),
             stand_ins: StandIn::events(&StandIn::all(&parsed), &run),
+            waits: Wait::all(&parsed),
             parsed,
             other_text,
             run,

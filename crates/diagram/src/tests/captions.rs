@@ -67,3 +67,15 @@ fn a_hidden_verdict_leaves_no_result_and_no_caption_in_a_poster() {
         assert!(shown.svg.contains(part) && !hidden.svg.contains(part), "{part}");
     }
 }
+
+#[test]
+fn an_expect_line_gives_the_arrival_of_a_delayed_write_its_caption() {
+    let story = "lock L\nstore S\n0s A acquire\n2s A write \"old\" delay 20s  caption \"sent\"\n\
+                 13s B acquire\n15s B write \"new\"\n";
+    for expect in ["expect S = \"old\" at 22s", "expect S = \"old\""] {
+        let story = Story::with_names(&format!("{story}{expect}  caption \"arrives\""), &[]);
+        assert_eq!(story.captions.texts, ["sent", "arrives"]);
+        let arrival = story.run.event(story.captions.events[1]).expect("it happens");
+        assert_eq!(arrival.at.to_string(), "22s");
+    }
+}

@@ -18,6 +18,26 @@ pub struct Choice<Text = Words> {
     pub belief: Option<String>,
     /// The figure that follows it, as `PAGE/NAME`.
     pub figure: Option<String>,
+    /// Whether it's left out of any shuffling, and follows the other options.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub keeps_place: bool,
+}
+
+/// Whether an option speaks of those above it, as in "All of the above" or “以上都是”.
+#[must_use]
+pub fn refers_to_others(text: &str) -> bool {
+    let text = text.to_lowercase();
+    text.contains("of the above") || text.starts_with("以上") || text.starts_with("上述")
+}
+
+impl Choice {
+    /// An option in both languages, without a figure.
+    #[must_use]
+    pub fn new(id: String, text: Words, feedback: Words, belief: Option<String>) -> Self {
+        let keeps_place = refers_to_others(&text.zh) || refers_to_others(&text.en);
+        Self { id, text, feedback, belief, figure: None, keeps_place }
+    }
 }
 
 impl<Text> Choice<Text> {
@@ -32,6 +52,7 @@ impl<Text> Choice<Text> {
             feedback: convert(feedback_role, &self.feedback),
             belief: self.belief.clone(),
             figure: self.figure.clone(),
+            keeps_place: self.keeps_place,
         }
     }
 }

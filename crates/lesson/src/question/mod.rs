@@ -21,7 +21,7 @@ pub use change::{
     axis_end, plan,
 };
 pub use check::{Problem, ProblemCode, all_right, check};
-pub use choice::Choice;
+pub use choice::{Choice, refers_to_others};
 pub use choose::{Choose, ChooseKind, ChooseOption, Key};
 pub use claim::{Claim, ClaimOption};
 pub use credit::{Credit, Credits};

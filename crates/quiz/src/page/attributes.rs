@@ -4,14 +4,14 @@ use super::kind::{BlockKind, is_near};
 use crate::{markdown::fence::Word, mistake::Mistake};
 use fencelab_lesson::{Words, bilingual};
 
-const OF_QUIZ: [&str; 5] = ["id", "lang", "theme", "seed", "attempts"];
-const OF_FIGURE: [&str; 16] = [
+const OF_QUIZ: [&str; 6] = ["id", "lang", "theme", "seed", "attempts", "order"];
+const OF_FIGURE: [&str; 17] = [
     "id", "lang", "theme", "ask", "say", "handle", "accepts", "store", "names", "fix", "fixed",
-    "verdict", "loading", "editable", "machines", "solution",
+    "verdict", "loading", "editable", "machines", "solution", "slide",
 ];
 
 /// The attributes that take no value.
-const FLAGS: [&str; 3] = ["editable", "machines", "solution"];
+const FLAGS: [&str; 4] = ["editable", "machines", "solution", "slide"];
 
 /// What generators take for any code block. These only get a warning, since they decide nothing for a reader.
 const OF_GENERATORS: [&str; 6] =
@@ -94,6 +94,7 @@ fn checked_value(name: &str, value: Option<&str>) -> Result<String, Words> {
 
     let choices: &[&str] = match name {
         "attempts" => &["first", "best"],
+        "order" => &["written"],
         "theme" => &["light", "dark"],
         "loading" => &["eager", "lazy"],
         "verdict" => &["hidden"],
@@ -133,7 +134,7 @@ fn unknown(Word { name, value }: &Word, known: &[&str]) -> Words {
     let with_values: Vec<&str> =
         known.iter().copied().filter(|name| !FLAGS.contains(name)).collect();
     let Words { zh, en } = if known.contains(&"editable") {
-        bilingual!(zh: "，还可以只写`editable`或`machines`", en: ", and the words `editable` and `machines`")
+        bilingual!(zh: "，还可以只写`editable`、`machines`或`slide`", en: ", and the words `editable`, `machines` and `slide`")
     } else {
         Words::default()
     };

@@ -5,7 +5,7 @@ use crate::pages;
 use fencelab::explore::Answer;
 use fencelab_sql::Settings;
 use std::{collections::BTreeSet, path::Path};
-use toml::{Table, Value};
+use toml::Value;
 
 #[test]
 fn postgresql_agrees_with_each_fix() {
@@ -40,8 +40,9 @@ fn assert_agrees(server: &Database) {
 fn scripts() -> BTreeSet<FixScript> {
     let mut scripts = BTreeSet::new();
     for folder in pages::all("").iter().filter_map(|page| page.strip_suffix("en.md")) {
-        let lesson: Table = pages::text(&format!("{folder}lesson.toml")).parse().expect(folder);
-        let questions = list(lesson.get("quiz")).iter().flat_map(|quiz| list(quiz.get("items")));
+        let files = pages::settings(folder);
+        let quizzes = files.iter().flat_map(|file| list(file.get("quiz")));
+        let questions = quizzes.flat_map(|quiz| list(quiz.get("items")));
         for claim in questions {
             let Some(fix) = claim.get("fix") else { continue };
             let faults = list(claim.get("faults")).iter().chain(list(fix.get("faults")));

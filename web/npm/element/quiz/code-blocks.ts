@@ -46,7 +46,10 @@ function elementFor(marked: HTMLElement, module: Module | undefined): HTMLElemen
   if (!block) return undefined;
   // An element shows the mistakes of a block that it gets with its fences.
   if (block.mistakes.length > 0) return elementWith(block.language, [["text", `~~~${info}\n${text.trimEnd()}\n~~~`]]);
-  return elementWith(block.language, [...block.attributes, ["text", text]]);
+  const element = elementWith(block.language, [...block.attributes, ["text", text]]);
+  const folder = marked.dataset["fencelabFolder"];
+  if (folder) element.dataset["folder"] = folder;
+  return element;
 }
 
 function elementWith(language: Block["language"], attributes: Block["attributes"]): HTMLElement {
@@ -60,9 +63,15 @@ function infoOf(marked: HTMLElement): string | undefined {
   const kept = marked.dataset["fencelabFence"];
   if (kept !== undefined) return kept;
   const [, language, rest = ""] = /(?:^|\s)(?:language|highlight)-(\S+)(.*)/.exec(marked.className) ?? [];
-  if (language === undefined) return Object.keys(TAGS).find((name) => marked.matches(`pre.${name}`));
+  if (language === undefined) return Object.keys(TAGS).some((name) => marked.matches(`.${name}`)) ? bareInfo(marked) : undefined;
   // mdBook makes a class of each word. Other generators' further classes are their own.
   if (rest.includes("=")) return language + rest.replace(/ hljs\b/, "");
-  const flags = language === "timeline" ? ["editable", "machines", "solution"] : [];
+  const flags = language === "timeline" ? ["editable", "machines", "solution", "slide"] : [];
   return [language, ...flags.filter((flag) => marked.classList.contains(flag))].join(" ");
+}
+
+// Material names the language on the `<pre>`, among classes of its own. reveal.js copies the first line to the `<code>`.
+function bareInfo(marked: HTMLElement): string | undefined {
+  if (marked.localName === "code") return marked.className.replace(/ hljs\b.*/, "");
+  return Object.keys(TAGS).find((name) => marked.matches(`pre.${name}`));
 }

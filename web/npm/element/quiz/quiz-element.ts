@@ -36,7 +36,7 @@ const STYLE = new ShadowStyle(css, "fl-page");
 const FOREIGN_TAG = ":not(script, pre, pre > code, pre span)";
 
 export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "state" | "score"> {
-  static observedAttributes = ["text", "lang", "theme", "seed", "attempts", "id"];
+  static observedAttributes = ["text", "lang", "theme", "seed", "order", "attempts", "id"];
 
   readonly #root = this.attachShadow({ mode: "open" });
   readonly #page = make("div", "fl-page");
@@ -162,7 +162,8 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   get #inputs(): string {
     const { text, isConnected } = this;
-    return JSON.stringify([text, this.#isChinese, this.getAttribute("seed"), isConnected, this.#attemptsMistake]);
+    const order = [this.getAttribute("seed"), this.getAttribute("order")];
+    return JSON.stringify([text, this.#isChinese, order, isConnected, this.#attemptsMistake]);
   }
 
   // Each quiz is checked in a task of its own, so that many of them don't freeze the page together.
@@ -262,6 +263,7 @@ export class QuizElement extends Base implements Pick<FencelabQuiz, "text" | "st
 
   // The option's words count too, or else all quizzes with the same seed would move their options alike.
   readonly #shuffled = (question: Question): Question => {
+    if (this.getAttribute("order")?.toLowerCase() === "written") return question;
     const seed = this.getAttribute("seed") || this.#attempt.seed;
     return withSeededOptions(question, ({ id, text }) => `${id}/${text}`, seed);
   };

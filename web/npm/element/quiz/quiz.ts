@@ -7,6 +7,7 @@ import { Timeline } from "../timeline";
 import { QuizElement } from "./quiz-element";
 
 export { startCodeBlocks } from "./code-blocks";
+export { reveal } from "./reveal";
 
 define("fencelab-timeline", Timeline);
 define("fencelab-quiz", QuizElement);

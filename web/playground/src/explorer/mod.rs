@@ -67,6 +67,9 @@ pub struct ExplorerProps {
     /// What the host has to add to the answer.
     #[prop_or_default]
     pub caveat: &'static str,
+    /// Says why the story isn't over, if it isn't. A safe answer then begins with this, and doesn't look like a proof.
+    #[prop_or_default]
+    pub open_end: &'static str,
     pub request: Callback<Request>,
 }
 
@@ -147,7 +150,12 @@ fn sentence(props: &ExplorerProps, search: &Search) -> (Option<String>, Html) {
         (Progress::Answered, Some(explored)) => {
             let sentence =
                 if props.host == Host::Lab { &explored.sentence } else { &explored.short_sentence };
-            (explored.look(), with_code(sentence.in_lang(lang)))
+            let sentence = sentence.in_lang(lang);
+            if explored.answer == Answer::Safe && !props.open_end.is_empty() {
+                ("unproved", with_code(&format!("{}{sentence}", props.open_end)))
+            } else {
+                (explored.look(), with_code(sentence))
+            }
         }
         (Progress::Asked | Progress::Answered, _) => return (None, html! { <span /> }),
         (Progress::Slow(states), _) => {

@@ -4,6 +4,7 @@ use super::{MachinesContext, words};
 use crate::ui::phrases::in_phrases;
 use fencelab::{
     ids::ClientId,
+    say,
     sim::{Event, EventKind, Request},
     store::{Policy, Reason},
     time::Ms,
@@ -23,7 +24,7 @@ pub(super) fn view(view: &MachinesContext) -> Html {
     let props = view.props;
     let (sentence, impact) = match (&props.obstacle, view.step) {
         (Some(obstacle), _) => (obstacle.to_string(), Impact::Nothing),
-        (None, Some(event)) => of_event(view, event),
+        (None, Some(event)) => with_arrival(view, event),
         (None, None) => (without_event(view).to_owned(), Impact::Nothing),
     };
     let mut sentence = view.story.capitalised(sentence, props.lang);
@@ -48,6 +49,25 @@ fn without_event(view: &MachinesContext) -> &'static str {
     let words = words(view.props.lang);
     let is_new = view.story.timeline().lines.is_empty() && view.now == Ms::ZERO;
     if is_new { words.nothing_yet } else { words.time_passes }
+}
+
+/// A slow write may arrive in the very second of another step. The sentence then tells both.
+fn with_arrival(view: &MachinesContext, step: &Event) -> (String, Impact) {
+    let lang = view.props.lang;
+    let (sentence, impact) = of_event(view, step);
+    let mut of_now = view.past.iter().rev().take_while(|event| event.at == view.now);
+    let arrival = of_now.find(|event| {
+        matches!(event.kind, EventKind::WriteAccepted { .. } | EventKind::WriteRejected { .. })
+    });
+    let Some(arrival) =
+        arrival.filter(|event| event.line != step.line && impact == Impact::Nothing)
+    else {
+        return (sentence, impact);
+    };
+
+    let (answer, impact) = of_event(view, arrival);
+    let answer = view.story.capitalised(answer, lang);
+    (say!(lang, zh: "{sentence}{answer}", en: "{sentence} {answer}"), impact)
 }
 
 fn of_event(view: &MachinesContext, event: &Event) -> (String, Impact) {

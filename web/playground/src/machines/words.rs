@@ -56,7 +56,7 @@ fencelab_lesson::texts! {
         wrongly_doubts = { zh: "以为锁丢了，其实还持有", en: "thinks it has lost the lock, but holds it" },
         working = { zh: "在执行任务", en: "is doing its job" },
         no_lock = { zh: "没有锁", en: "has no lock" },
-        no_lock_or_token = { zh: "没有锁，也还没有令牌", en: "has no lock, and no token yet" },
+        no_lock_or_token = { zh: "没有锁，也没有令牌", en: "has no lock, and no token" },
         denied = { zh: "加锁被拒绝了", en: "was denied the lock" },
         queued = { zh: "在排队等锁", en: "waits in line for the lock" },
         write_done = { zh: "收到响应：写入成功", en: "was told that its write is done" },

@@ -42,6 +42,10 @@ pub struct StepList<'a> {
     pub on_show: Callback<usize>,
     /// Shows the empty picture before the first step, if the figure has one.
     pub on_rewind: Option<Callback<()>>,
+    /// Shows the whole picture, if the story goes on after the last step.
+    pub on_end: Option<Callback<()>>,
+    /// Whether that whole picture is shown, which comes after all steps.
+    pub is_over: bool,
 }
 
 impl StepList<'_> {
@@ -85,9 +89,10 @@ impl StepList<'_> {
     }
 
     /// The figure's task or, where the list may be out of view, the current step. All steps keep their room, so that
-    /// the buttons below hold still. The last step is next to the picture anyway, so it gives way to the task.
+    /// the buttons below hold still. A list above the picture ends right next to it, so that last step gives way to the task.
     pub fn caption(&self, task: Html) -> Html {
-        let repeated = self.steps.len().saturating_sub(1);
+        let count = self.steps.len();
+        let repeated = if self.on_rewind.is_some() { count } else { count.saturating_sub(1) };
         let is_stepping = self.current.is_some_and(|place| place < repeated);
         let steps = self.steps[..repeated].iter().enumerate().map(|(place, step)| {
             let is_shown = self.current == Some(place);
@@ -120,7 +125,8 @@ impl StepList<'_> {
 
     /// Goes back by one step, if there is one.
     fn previous(&self) -> Option<Callback<()>> {
-        match self.current? {
+        let place = if self.is_over { self.steps.len() } else { self.current? };
+        match place {
             0 => self.on_rewind.clone(),
             place => Some(self.on_show.reform(move |()| place - 1)),
         }
@@ -129,7 +135,13 @@ impl StepList<'_> {
     /// Goes on by one step, if there is one.
     fn next(&self) -> Option<Callback<()>> {
         let place = self.current.map_or(0, |place| place + 1);
-        (place < self.steps.len()).then(|| self.on_show.reform(move |()| place))
+        if self.is_over {
+            None
+        } else if place < self.steps.len() {
+            Some(self.on_show.reform(move |()| place))
+        } else {
+            self.on_end.clone()
+        }
     }
 
     fn arrow_keys(&self) -> Callback<KeyboardEvent> {

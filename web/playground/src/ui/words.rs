@@ -23,9 +23,10 @@ fencelab_lesson::texts! {
             zh: "代码要检查结果，被拒绝就停下。之前没收到响应的写入，仍可能已经生效。",
             en: "Your code has to check for a rejection, and stop. An earlier, unanswered try may still have got in.",
         },
+        proved_so_far = { zh: "到目前为止安全，但还有客户端在暂停。", en: "Safe so far, but a worker is still paused." },
         story_goes_on = {
-            zh: "还有客户端在暂停。只试了已有的步骤，不包括它醒来以后要做的事。",
-            en: "A worker is still paused. Only the steps so far were tried, and not what it does after it wakes.",
+            zh: "还有客户端在暂停，没有试它醒来以后要做的事。只看已有的步骤：",
+            en: "A worker is still paused, and what it does after it wakes wasn't tried. For the steps so far: ",
         },
         nobody_reads = {
             zh: "这里没有人读取，所以假定写入的内容和原来的值无关。如果你的程序是先读再算，请加上读取，写入也要带from read。",

@@ -33,6 +33,9 @@ fn deal<'a>(items: impl Iterator<Item = &'a mut Question>) {
     let mut left = BTreeMap::<usize, Vec<usize>>::new();
     for item in items {
         let Some(right) = right(item) else { continue };
+        if item.choices().iter().any(|choice| choice.keeps_place) {
+            continue;
+        }
         let count = item.choices().len();
         let places = left.entry(count).or_default();
         if places.is_empty() {

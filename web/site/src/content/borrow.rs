@@ -11,7 +11,7 @@ use crate::{
         lesson_reader,
         level::{self, Filed},
         link::{self, Target},
-        shelf, syntax,
+        shelf, spot, syntax,
     },
     problem::Problem,
 };
@@ -99,16 +99,33 @@ fn levels(book: &mut Book, course: &Root) -> Result<(), Problem> {
 }
 
 fn beliefs(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
-    for belief in belief::read(lessons, course)? {
+    for mut belief in belief::read(lessons, course)? {
         let offers = |page: &Lesson| page.items_and_guesses().any(|item| item.offers(&belief.id));
         let pages = book.prose().filter(|(_, page)| offers(page));
         let paths: Vec<String> = pages.map(|(path, _)| path).collect();
         if !paths.is_empty() && book.belief(&belief.id).is_none() {
+            belief.figure = own_figure(book, &belief.id)?.or(belief.figure);
             book.borrowed.extend(paths);
             book.borrowed_beliefs.push(belief);
         }
     }
     Ok(())
+}
+
+/// The figure that the first lesson with one names for this belief, under `[belief_figures]`.
+fn own_figure(book: &Book, belief: &str) -> Result<Option<String>, Problem> {
+    let mut named =
+        book.prose().filter_map(|(_, page)| Some((page, page.belief_figures.get(belief)?)));
+    let Some((page, name)) = named.next() else { return Ok(None) };
+    let figure = format!("{}/{name}", page.id);
+    if book.figure(&figure).is_none() {
+        let problem = Problem::new(bilingual!(
+            zh: "没有时间线{name}：写到[timelines]里",
+            en: "there is no timeline `{name}`: add it to [timelines]",
+        ));
+        return Err(problem.at(spot::of(&page.file, &format!("belief_figures.{belief}"))));
+    }
+    Ok(Some(figure))
 }
 
 /// Reads the pages of the course that have figures which the book names, but lacks.

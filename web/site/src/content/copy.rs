@@ -1,5 +1,7 @@
 //! A copy of one of this project's lessons, or of its class, for an author to adapt.
 
+mod settings;
+
 use crate::{
     content::{
         course,
@@ -129,72 +131,10 @@ fn copy_data(
     langs: &[Lang],
     files: &mut BTreeMap<PathBuf, String>,
 ) -> Result<(), Problem> {
-    let (course, from) = (Root::course(), Path::new("lessons").join(id));
-    let mut data = adapted(&without_replaced(&course.text(&from.join("lesson.toml"))?), langs);
-    for file in course.list(&from)? {
-        let name = name_of(&file);
-        if data.contains(&format!("\"{name}\"")) {
-            files.insert(Path::new(id).join(name), course.text(&file)?);
-        }
-    }
-    // Files from elsewhere in the repository come along.
-    while let Some((span, path)) = path_in_repository(&data) {
-        let text = course.text(Path::new(&path))?;
-        let mut name = name_of(Path::new(&path));
-        if files.get(&Path::new(id).join(&name)).is_some_and(|other| *other != text) {
-            name = path.replace('/', "-");
-        }
-        files.insert(Path::new(id).join(&name), text);
-        data.replace_range(span, &format!("\"{name}\""));
-    }
-    // Without its id, the folder can be renamed. No old link leads to a copy, so its former sections and levels can go.
-    let ours = ["id", "former_sections", "former_levels", "former_stars"];
-    files.insert(Path::new(id).join("lesson.toml"), toml_file::without_keys(&data, &ours));
+    let (text, named) = settings::copy(id)?;
+    files.insert(Path::new(id).join("lesson.toml"), adapted(&text, langs));
+    files.extend(named.into_iter().map(|(name, text)| (Path::new(id).join(name), text)));
     Ok(())
-}
-
-/// A `lesson.toml` without its replaced questions, which no reader of a copy has answered.
-fn without_replaced(text: &str) -> String {
-    let Ok(table) = DeTable::parse(text) else { return text.to_owned() };
-    let document = DeValue::Table(table.into_inner());
-    let is_replaced = |item: &Spanned<DeValue<'_>>| item.get_ref().get("replaced_by").is_some();
-
-    let mut cuts = Vec::new();
-    for quiz in tables(&document, "quiz") {
-        let items = tables(quiz.get_ref(), "items");
-        if items.iter().all(is_replaced) {
-            cuts.push(quiz);
-        } else {
-            cuts.extend(items.iter().filter(|item| is_replaced(item)));
-        }
-    }
-
-    let mut text = text.to_owned();
-    for cut in cuts.into_iter().rev() {
-        // The span of a table is only that of its header.
-        let ends = toml_file::descendants(cut.get_ref()).into_iter().map(|value| value.span().end);
-        let start = text[..cut.span().start].trim_end().len();
-        text.replace_range(start..ends.max().unwrap_or(cut.span().end), "");
-    }
-    text
-}
-
-/// The tables that `[[key]]` begins.
-fn tables<'a, 't>(parent: &'a DeValue<'t>, key: &str) -> &'a [Spanned<DeValue<'t>>] {
-    let array = parent.get(key).and_then(|value| value.get_ref().as_array());
-    array.map_or(&[], |array| array)
-}
-
-/// A string of a TOML file that is a path from the repository's root: its span, and the path
-/// without its first slash.
-fn path_in_repository(text: &str) -> Option<(Range<usize>, String)> {
-    let document = DeValue::Table(DeTable::parse(text).ok()?.into_inner());
-    toml_file::descendants(&document).into_iter().find_map(|value| {
-        let path = value.get_ref().as_str()?.strip_prefix('/')?;
-        // A listing may begin with a slash, too.
-        course::text(Path::new(path))?;
-        Some((value.span(), path.to_owned()))
-    })
 }
 
 /// Copies a lesson's prose, and the levels that it shows.

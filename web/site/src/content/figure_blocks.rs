@@ -23,7 +23,7 @@ use std::{
 };
 
 /// The attributes that a site decides for all its figures.
-const IGNORED: [&str; 3] = ["lang", "theme", "loading"];
+const IGNORED: [&str; 4] = ["lang", "theme", "loading", "slide"];
 
 /// Turns the lesson's blocks into figures. Its prose gets the warnings.
 ///

@@ -87,6 +87,8 @@ pub struct Lesson {
     pub former_predictions: Vec<String>,
     /// The names of the sections to which `#s1`, `#s2`, … lead, whatever their order is now.
     former_sections: Vec<String>,
+    /// For a belief that it borrows from the course, the name of its own figure that takes the place of the course's.
+    pub belief_figures: BTreeMap<String, String>,
     /// A question to answer in one's own words.
     pub interview: Option<Interview<Words>>,
     /// Cards with what to remember.
@@ -335,6 +337,8 @@ struct File {
     former_predictions: Vec<String>,
     #[serde(default)]
     former_sections: Vec<String>,
+    #[serde(default)]
+    belief_figures: BTreeMap<String, String>,
     interview: Option<Interview<Words>>,
     #[serde(default)]
     cards: Vec<Card>,
@@ -344,6 +348,31 @@ struct File {
     connections: BTreeMap<String, ConnectionsFile>,
     #[serde(default)]
     source: Vec<Source>,
+}
+
+/// The contents of `former.toml`: what a lesson no longer shows, and keeps for old links, embeds and attempts.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+struct FormerFile {
+    former_levels: Vec<String>,
+    former_stars: Vec<String>,
+    former_predictions: Vec<String>,
+    former_sections: Vec<String>,
+    predict: Vec<PredictFile>,
+    quiz: Vec<QuizFile>,
+}
+
+impl File {
+    fn add_former(&mut self, former: FormerFile) {
+        self.former_levels.extend(former.former_levels);
+        self.former_stars.extend(former.former_stars);
+        self.former_predictions.extend(former.former_predictions);
+        self.former_sections.extend(former.former_sections);
+        self.predict.extend(former.predict);
+        for quiz in former.quiz {
+            quiz.add_to(&mut self.quiz);
+        }
+    }
 }
 
 /// Checks that a lesson's address can't be that of another page. The number is its place in the list, too.
@@ -389,7 +418,8 @@ pub fn read_files(
     let folder = Folder { path, root, langs };
     let toml: Option<File> = root.optional(&folder.file())?;
     let has_toml = toml.is_some();
-    let file = toml.unwrap_or_default();
+    let mut file = toml.unwrap_or_default();
+    file.add_former(root.optional(&folder.path.join("former.toml"))?.unwrap_or_default());
     let path = match langs
         .iter()
         .map(|lang| layout::prose(&folder.path, *lang))
@@ -513,6 +543,7 @@ pub fn read_files(
         former_stars: file.former_stars,
         former_predictions: file.former_predictions,
         former_sections: file.former_sections,
+        belief_figures: file.belief_figures,
         interview: file.interview,
         cards,
         statements,

@@ -74,6 +74,15 @@ pub struct QuizFile {
 }
 
 impl QuizFile {
+    /// Its questions join the quiz with the same id, if there is one.
+    pub fn add_to(self, quizzes: &mut Vec<Self>) {
+        let Some(same) = quizzes.iter_mut().find(|quiz| quiz.id == self.id) else {
+            return quizzes.push(self);
+        };
+        same.names.extend(self.names);
+        same.items.extend(self.items);
+    }
+
     /// The id of each question that has been replaced, with that of its successor.
     pub fn successors(&self) -> impl Iterator<Item = (String, String)> {
         self.items.iter().filter_map(|item| Some((item.id.clone(), item.replaced_by.clone()?)))
@@ -99,7 +108,7 @@ pub fn predict(
 
     let options = choices.into_iter().enumerate().map(|(place, file)| {
         let PredictedFile { text, claim, belief, feedback } = file;
-        let choice = Choice { id: place.to_string(), text, feedback, belief, figure: None };
+        let choice = Choice::new(place.to_string(), text, feedback, belief);
         ChooseOption::new(choice, Key::Expects(claim))
     });
     let mut choose = Choose {

@@ -73,7 +73,7 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
     let mut proved = Vec::new();
     let mut mistakes = Vec::new();
     let mut count = 0;
-    for QuizSource { id, line: fence, text } in &prose.quizzes {
+    for QuizSource { id, line: fence, text, keeps_order } in &prose.quizzes {
         let place = |line: usize| prose.place(fence + line);
         let problem = |Mistake { line, message, kind }| {
             Problem::new(message).unproved_if(!kind.stops_build()).at(place(line))
@@ -120,6 +120,9 @@ fn of_prose(lesson: &str, prose: &mut Prose, lang: Lang) -> Result<BlockQuizzes<
                 question.id.clone_from(&written.position);
             }
             complete(&mut question, &language);
+            for choice in question.choices_mut() {
+                choice.keeps_place |= *keeps_order;
+            }
 
             let mut found = Vec::from_iter(relative_link(&question));
             found.extend(include_pictures(&mut question, &prose.file));
@@ -240,6 +243,9 @@ fn ids(quiz: &Quiz) -> impl Iterator<Item = &String> {
 /// A question without all that may differ between languages.
 fn structure(question: &Question<String>) -> Question<()> {
     let mut bare = Question { formatted: Vec::new(), ..question.map(|_, _| ()) };
+    for choice in bare.choices_mut() {
+        choice.keeps_place = false;
+    }
     if let Kind::Claim(claim) = &mut bare.kind {
         claim.colours = Colours::default();
     }
@@ -252,6 +258,9 @@ fn paired(chinese: &Question<String>, english: &Question<String>) -> Question {
     let mut question =
         english.map(|_, en| Words { zh: translations.next().unwrap_or_default(), en: en.clone() });
 
+    for (choice, translation) in question.choices_mut().into_iter().zip(chinese.choices()) {
+        choice.keeps_place |= translation.keeps_place;
+    }
     question.formatted.extend_from_slice(&chinese.formatted);
     if let (Kind::Claim(claim), Kind::Claim(translation)) = (&mut question.kind, &chinese.kind) {
         claim.colours.0.extend_from_slice(&translation.colours.0);

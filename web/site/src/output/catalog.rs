@@ -29,7 +29,7 @@ use crate::{
     },
 };
 use fencelab::wording::Lang;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::json;
 use std::{collections::BTreeMap, path::PathBuf};
 
@@ -212,7 +212,7 @@ struct Frame {
 }
 
 impl Frame {
-    fn document(&self, body: Markup, site: &Site) -> String {
+    fn document(&self, body: Html, site: &Site) -> String {
         let Self { lang, class, is_alone, has_card, position, .. } = *self;
         let Self { path, title, description, .. } = self;
         // A page in a package has its assets beside it.
@@ -255,7 +255,7 @@ impl<'a> Lister<'a> {
         }
     }
 
-    fn framed(&mut self, frame: Frame, body: impl Fn() -> Result<Markup, Problem> + 'a) {
+    fn framed(&mut self, frame: Frame, body: impl Fn() -> Result<Html, Problem> + 'a) {
         let site = self.site;
         self.file(&format!("{}index.html", frame.path), move || Ok(frame.document(body()?, site)));
     }
@@ -265,7 +265,7 @@ impl<'a> Lister<'a> {
         path: &str,
         class: &'static str,
         about: About<'_>,
-        body: impl Fn() -> Result<Markup, Problem> + 'a,
+        body: impl Fn() -> Result<Html, Problem> + 'a,
     ) {
         self.framed(self.frame(path, class, about), body);
     }
@@ -276,7 +276,7 @@ impl<'a> Lister<'a> {
         path: &str,
         class: &'static str,
         about: About<'_>,
-        body: impl Fn() -> Result<Markup, Problem> + 'a,
+        body: impl Fn() -> Result<Html, Problem> + 'a,
     ) {
         let frame = self.frame(&format!("embed/{path}"), class, about);
         self.framed(Frame { is_alone: true, ..frame }, body);

@@ -8,7 +8,7 @@ use crate::content::{
     link::{self, Target},
 };
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 struct Source {
     url: String,
@@ -73,7 +73,7 @@ impl<'a> Asides<'a> {
     }
 
     /// The lists, folded.
-    pub fn lists(&self, lang: Lang) -> Markup {
+    pub fn lists(&self, lang: Lang) -> Html {
         let title = match (self.terms.is_empty(), self.sources.is_empty()) {
             (true, true) => return html! {},
             (true, false) => pick!(lang, zh: "出处", en: "Sources"),

@@ -21,15 +21,10 @@ use crate::{
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_playground::{CaseStep, FigureProps};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Title, short version, prose and islands, sources.
-pub fn body(
-    lesson: &Lesson,
-    book: &Book,
-    medium: Medium<'_>,
-    lang: Lang,
-) -> Result<Markup, Problem> {
+pub fn body(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Result<Html, Problem> {
     let prose = lesson.prose(lang);
     let mut blocks = lesson.filled_prose(lang)?;
     // An author's paragraph may say more than where the review page is, so it stays.
@@ -104,7 +99,7 @@ pub fn body(
 }
 
 /// A link to a level that has left the lesson finds the way to that level's own page. Other readers don't see this.
-fn moved_levels(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Markup {
+fn moved_levels(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Html {
     html! {
         @for filed in level::former_of(lesson, &book.levels, lang) {
             p.moved-level id={ "Level-" (filed.id()) } {
@@ -116,7 +111,7 @@ fn moved_levels(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) ->
 }
 
 /// The same for questions and predictions. Each has a page for frames, which also works by itself.
-fn moved_questions(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Markup {
+fn moved_questions(lesson: &Lesson, book: &Book, medium: Medium<'_>, lang: Lang) -> Html {
     let own_page = book.prose().find(|(_, page)| std::ptr::eq(*page, lesson));
     let root = "../".repeat(own_page.map_or(0, |(path, _)| path.matches('/').count()));
 
@@ -148,11 +143,11 @@ fn is_opening_guess(directive: &Directive, prose: &Prose) -> bool {
 #[derive(Default)]
 struct Section {
     /// Its heading, if it's covered.
-    cover: Option<Markup>,
-    parts: Vec<Markup>,
+    cover: Option<Html>,
+    parts: Vec<Html>,
 }
 
-fn append(sections: &mut [Section], part: Markup) {
+fn append(sections: &mut [Section], part: Html) {
     if let Some(last) = sections.last_mut() {
         last.parts.push(part);
     }
@@ -176,7 +171,7 @@ fn append_prose(
     }
 }
 
-fn joined(sections: &[Section]) -> Markup {
+fn joined(sections: &[Section]) -> Html {
     html! {
         @for Section { cover, parts } in sections {
             @if let Some(heading) = cover {
@@ -215,7 +210,7 @@ fn lead_text(
     prose: &Prose,
     markdown: &mut Markdown<'_>,
     lang: Lang,
-) -> Markup {
+) -> Html {
     match before {
         _ if events.is_empty() => html! {},
         // The text above the first heading is the short version.
@@ -245,7 +240,7 @@ pub fn directive(
     book: &Book,
     medium: Medium<'_>,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     let shown = resolve(directive, lesson, book, lang)
         .map_err(|why| why.at(lesson.prose(lang).place(directive.line)))?;
     let id = &lesson.id;
@@ -283,7 +278,7 @@ pub fn directive(
 }
 
 /// Cards, with their answers folded away.
-fn cards(cards: &[Card], lang: Lang) -> Markup {
+fn cards(cards: &[Card], lang: Lang) -> Html {
     html! {
         div.cards {
             @for card in cards {
@@ -296,7 +291,7 @@ fn cards(cards: &[Card], lang: Lang) -> Markup {
     }
 }
 
-fn all_cards(book: &Book, lang: Lang) -> Markup {
+fn all_cards(book: &Book, lang: Lang) -> Html {
     html! {
         @for lesson in book.lessons.iter().filter(|lesson| !lesson.cards.is_empty()) {
             h3 { (lesson.title.in_lang(lang)) }

@@ -5,7 +5,7 @@ pub mod samples;
 use crate::{problem::Problem, render::island};
 use fencelab::{pick, wording::Lang};
 use fencelab_playground::CheckSqlData;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Below the root of a language.
 pub const PATH: &str = "lab/sql/";
@@ -30,7 +30,7 @@ pub fn search_words(lang: Lang) -> &'static str {
 }
 
 /// The content of the page.
-pub fn body(lang: Lang) -> Result<Markup, Problem> {
+pub fn body(lang: Lang) -> Result<Html, Problem> {
     let samples = samples::all(lang).map(|sample| sample.text).into();
     Ok(html! {
         h1.fl-said { (about(lang).0) }

@@ -2,15 +2,15 @@
 
 use crate::content::highlight;
 use fencelab_lesson::{Colours, code_spans};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// `language` is the name after a Markdown fence, or the ending of a file.
-pub fn block(text: &str, language: &str) -> Markup {
+pub fn block(text: &str, language: &str) -> Html {
     html! { pre { code translate="no" { (marked(text, language)) } } }
 }
 
 /// A short text in which what stands between backticks is code.
-pub fn inline(text: &str) -> Markup {
+pub fn inline(text: &str) -> Html {
     html! {
         @for (part, is_code) in code_spans(text) {
             @if is_code { code translate="no" { (part) } } @else { (part) }
@@ -19,7 +19,7 @@ pub fn inline(text: &str) -> Markup {
 }
 
 /// The content of a block.
-pub fn marked(text: &str, language: &str) -> Markup {
+pub fn marked(text: &str, language: &str) -> Html {
     html! {
         @for (place, (line, letters)) in highlight::lines(text, language).into_iter().enumerate() {
             @if place > 0 { "\n" }

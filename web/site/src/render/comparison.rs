@@ -2,10 +2,10 @@
 
 use crate::content::{book::Book, field::Note, lesson::Lesson};
 use fencelab::{say, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The systems that were run come first. `to` is the path to the folder of their pages.
-pub fn table(book: &Book, to: &str, lang: Lang) -> Markup {
+pub fn table(book: &Book, to: &str, lang: Lang) -> Html {
     html! {
         table.comparison {
             thead { tr {
@@ -29,7 +29,7 @@ fn headings(lang: Lang) -> [String; 3] {
 }
 
 /// Another author's system has no cells, so its description takes their place.
-fn system_row(page: &Lesson, book: &Book, to: &str, lang: Lang) -> Markup {
+fn system_row(page: &Lesson, book: &Book, to: &str, lang: Lang) -> Html {
     let system =
         book.guide.iter().flat_map(|guide| &guide.systems).find(|system| system.id == page.id);
     let name = system.map_or(page.title.in_lang(lang), |system| &system.name);
@@ -50,7 +50,7 @@ fn system_row(page: &Lesson, book: &Book, to: &str, lang: Lang) -> Markup {
     }
 }
 
-fn note_row(note: &Note, to: &str, lang: Lang) -> Markup {
+fn note_row(note: &Note, to: &str, lang: Lang) -> Html {
     let cells =
         note.rows().into_iter().filter(|(key, ..)| ["token", "checked", "restore"].contains(key));
     html! {

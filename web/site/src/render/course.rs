@@ -9,7 +9,7 @@ use crate::content::{
     takeaway,
 };
 use fencelab::{pick, say, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The id of the list of lessons. No heading gets one with a capital letter.
 pub const LESSONS_ID: &str = "Lessons";
@@ -30,7 +30,7 @@ pub fn position(lesson: &Lesson, book: &Book) -> Option<Position> {
 }
 
 /// Buttons to the first lesson and to the self-test, for the front page.
-pub fn start(book: &Book, lang: Lang) -> Markup {
+pub fn start(book: &Book, lang: Lang) -> Html {
     html! {
         p.start {
             @if let Some(first) = book.course().next() {
@@ -59,7 +59,7 @@ pub fn level_ids(lesson: &Lesson, book: &Book, lang: Lang) -> String {
 }
 
 /// A piece for each lesson. It only repeats what the header and the list say, so screen readers skip it.
-pub fn bar(current: Option<&Lesson>, book: &Book, lang: Lang) -> Markup {
+pub fn bar(current: Option<&Lesson>, book: &Book, lang: Lang) -> Html {
     html! {
         div.course-bar data-course data-ours[book.author == Author::Project] aria-hidden="true" {
             @for lesson in book.course() {
@@ -96,7 +96,7 @@ pub fn after(is_wanted: impl Fn(&Lesson) -> bool, book: &Book, lang: Lang) -> Op
 }
 
 /// Links to the previous and the next page in a list.
-pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Html {
     let row: Vec<&Lesson> = book
         .beside(lesson)
         .iter()
@@ -128,7 +128,7 @@ pub fn way_on(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
 }
 
 /// The test that closes the course leads on to the course's end.
-fn after_test(test: &Lesson, book: &Book, lang: Lang) -> Markup {
+fn after_test(test: &Lesson, book: &Book, lang: Lang) -> Html {
     let NextLink { path, label } = end(book, lang);
     html! { @if test.follows.is_some() { p.after-test { a.go.quiet href={ "../" (path) } { (label) } } } }
 }

@@ -8,7 +8,7 @@ use crate::{
 use fencelab::{pick, wording::Lang};
 use fencelab_diagram::controls::Setup;
 use fencelab_playground::FigureProps;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The figure or question of a lesson that has this name. `path` is that of the lesson, below the root of the language.
 ///
@@ -21,7 +21,7 @@ pub fn part(
     embed: &Embed<'_>,
     book: &Book,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     // What a class takes from a lesson has a name like `02-timeline/seed`, so its page is one folder deeper.
     let root = "../".repeat(3 + name.matches('/').count());
     let folder = format!("{root}{path}");
@@ -48,7 +48,7 @@ pub fn part(
 }
 
 /// A figure as its lesson has it, with the steps of the first case that shows it.
-fn case(lesson: &Lesson, name: &str, lang: Lang) -> Result<Markup, Problem> {
+fn case(lesson: &Lesson, name: &str, lang: Lang) -> Result<Html, Problem> {
     let mut steps = Vec::new();
     let mut story = Vec::new();
     if let Some((_, directive)) = lesson.cases(lang).find(|(figure, _)| *figure == name) {
@@ -66,13 +66,13 @@ fn case(lesson: &Lesson, name: &str, lang: Lang) -> Result<Markup, Problem> {
 }
 
 /// A level.
-pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Result<Markup, Problem> {
+pub fn level(filed: &Filed, book: &Book, lang: Lang) -> Result<Html, Problem> {
     let from = back(&format!("../../../{}", filed.path()), filed.title().in_lang(lang));
     Ok(html! { (island::level(None, filed, book, lang)?) (from) })
 }
 
 /// The place for a timeline whose text comes with the address, and what to do if there is none.
-pub fn own(lang: Lang, has_lab: bool) -> Markup {
+pub fn own(lang: Lang, has_lab: bool) -> Html {
     html! {
         div data-own="" {
             p {
@@ -90,6 +90,6 @@ pub fn own(lang: Lang, has_lab: bool) -> Markup {
 }
 
 /// The only link of these pages. It leaves the page around the frame as it is.
-fn back(to: &str, title: &str) -> Markup {
+fn back(to: &str, title: &str) -> Html {
     html! { p.from { a href=(to) target="_blank" rel="noopener" { "Fencelab" span { " · " (title) } } } }
 }

@@ -2,10 +2,10 @@
 
 use crate::{content::book::Term, render::lang::html_lang};
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The content of the page.
-pub fn body(terms: &[Term], langs: &[Lang], lang: Lang) -> Markup {
+pub fn body(terms: &[Term], langs: &[Lang], lang: Lang) -> Html {
     let other = langs.iter().copied().find(|it| *it != lang);
     html! {
         h1 { (pick!(lang, zh: "词汇表", en: "Glossary")) }

@@ -6,7 +6,7 @@ use crate::{
     render::{markdown::short_text, package::Medium, recipe},
 };
 use fencelab::{pick, say, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
@@ -23,7 +23,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// Ends a question's or an incident's page, whose code may be for another system than the reader's.
-pub fn invitation(path: &str, lang: Lang) -> Markup {
+pub fn invitation(path: &str, lang: Lang) -> Html {
     html! {
         @if path.starts_with("questions/") || path.starts_with("incidents/") {
             p { a href="../../field/" { (say!(lang,
@@ -33,7 +33,7 @@ pub fn invitation(path: &str, lang: Lang) -> Markup {
     }
 }
 
-pub fn body(guide: &Guide, lang: Lang) -> Markup {
+pub fn body(guide: &Guide, lang: Lang) -> Html {
     html! {
         div data-guide {
             (short_text(guide.opening.in_lang(lang), Medium::Site, lang))
@@ -70,7 +70,7 @@ pub fn body(guide: &Guide, lang: Lang) -> Markup {
 }
 
 /// Asks for the procedure and its language, but only where a pair has more than one.
-fn procedure_questions(guide: &Guide, lang: Lang) -> Markup {
+fn procedure_questions(guide: &Guide, lang: Lang) -> Html {
     let with_procedures = pairs(guide, |pair| guide.has_procedures(pair));
     let with_java =
         pairs(guide, |pair| guide.parts(pair).any(|part| part.code == Some(CodeLanguage::Java)));
@@ -91,11 +91,11 @@ fn procedure_questions(guide: &Guide, lang: Lang) -> Markup {
     }
 }
 
-fn default_choice(name: &str, value: &str, label: &str) -> Markup {
+fn default_choice(name: &str, value: &str, label: &str) -> Html {
     html! { label { input type="radio" name=(name) value=(value) checked; span { (label) } } }
 }
 
-fn choice(name: &str, value: &str, label: &str) -> Markup {
+fn choice(name: &str, value: &str, label: &str) -> Html {
     html! { label { input type="radio" name=(name) value=(value); span { (label) } } }
 }
 
@@ -106,7 +106,7 @@ fn pairs(guide: &Guide, is_wanted: impl Fn(Pair<'_>) -> bool) -> String {
 }
 
 /// `tests/servers/` runs the procedures with the lock in Redis. Each recipe names its own servers.
-fn what_was_run(guide: &Guide, lang: Lang) -> Markup {
+fn what_was_run(guide: &Guide, lang: Lang) -> Html {
     let with_another_lock = pairs(guide, |pair| guide.has_procedures(pair) && pair.lock != "redis");
     html! {
         @for system in &guide.systems {

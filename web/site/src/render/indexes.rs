@@ -5,7 +5,7 @@ use crate::{
     render::{comparison, fingerprints, glossary, guide, lesson_list, lists, search, syntax},
 };
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// One of these pages.
 pub struct Index<'a> {
@@ -14,7 +14,7 @@ pub struct Index<'a> {
     pub class: &'static str,
     /// Its title and description.
     pub about: (&'static str, &'static str),
-    pub body: Box<dyn Fn() -> Markup + 'a>,
+    pub body: Box<dyn Fn() -> Html + 'a>,
 }
 
 /// Those that have something to list.
@@ -84,7 +84,7 @@ pub fn all(book: &Book, lang: Lang) -> Vec<Index<'_>> {
 fn list<'a>(
     path: &'static str,
     about: (&'static str, &'static str),
-    items: impl Fn() -> Markup + 'a,
+    items: impl Fn() -> Html + 'a,
 ) -> Index<'a> {
     let body = move || {
         html! {

@@ -26,7 +26,7 @@ use fencelab_playground::{
     FigureIsland, FigureProps, InterviewData, InterviewIsland, LabIsland, LabProps, LevelIsland,
     MachinesIsland, QuizData, QuizIsland, cases::Case,
 };
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use serde::Serialize;
 use serde_json::json;
 use std::{any::type_name, rc::Rc};
@@ -39,7 +39,7 @@ const FULL_WIDTH: f64 = 720.0;
 const WIDTH_BESIDE_STEPS: f64 = 520.0;
 
 /// A timeline as a figure, which is a case if it has steps or captions.
-pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
+pub fn figure(props: FigureProps) -> Result<Html, Problem> {
     if props.setup.has_machines {
         return machines(&props);
     }
@@ -58,7 +58,7 @@ pub fn figure(props: FigureProps) -> Result<Markup, Problem> {
     })
 }
 
-fn machines(props: &FigureProps) -> Result<Markup, Problem> {
+fn machines(props: &FigureProps) -> Result<Html, Problem> {
     let picture = rendered::<MachinesIsland>(FigureProps { still: true, ..props.clone() })?;
     Ok(html! {
         fencelab-machines lang=(html_lang(props.lang)) name=(props.name) { (picture) (script(props, props.lang)) }
@@ -79,19 +79,19 @@ pub fn printed_case(
     setup: Setup,
     steps: Vec<CaseStep>,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     let props =
         with_captions(FigureProps::new("printed", name, text, setup, lang).with_steps(steps));
     rendered::<FigureIsland>(FigureProps { width: FULL_WIDTH, still: true, ..props })
 }
 
 /// The same for a figure of connections.
-pub fn printed_connections(data: ConnectionsData) -> Result<Markup, Problem> {
+pub fn printed_connections(data: ConnectionsData) -> Result<Html, Problem> {
     rendered::<ConnectionsIsland>(ConnectionsData { still: true, ..data }.into())
 }
 
 /// A timeline as text, and everything that happens in it, for readers without scripts.
-fn in_words(text: &str, lang: Lang) -> Markup {
+fn in_words(text: &str, lang: Lang) -> Html {
     let timeline = parse(text).timeline;
     let run = fencelab::run(&timeline);
     html! {
@@ -105,7 +105,7 @@ fn in_words(text: &str, lang: Lang) -> Markup {
 }
 
 /// A figure of connections.
-pub fn connections(name: &str, data: ConnectionsData, lang: Lang) -> Result<Markup, Problem> {
+pub fn connections(name: &str, data: ConnectionsData, lang: Lang) -> Result<Html, Problem> {
     let script = script(&data, lang);
     let is_case = !data.steps.is_empty();
     let picture = printed_connections(data)?;
@@ -115,7 +115,7 @@ pub fn connections(name: &str, data: ConnectionsData, lang: Lang) -> Result<Mark
 }
 
 /// The lab on its own page.
-pub fn lab(text: &str, cases: Vec<Case>, lang: Lang) -> Result<Markup, Problem> {
+pub fn lab(text: &str, cases: Vec<Case>, lang: Lang) -> Result<Html, Problem> {
     const NAME: &str = "lab";
     let cases = Some(Rc::new(cases));
     let props = LabProps { cases, still: true, ..LabProps::new(NAME, NAME, text, lang) };
@@ -128,7 +128,7 @@ pub fn lab(text: &str, cases: Vec<Case>, lang: Lang) -> Result<Markup, Problem> 
 
 /// A quiz. Its data is in a separate file, fetched when the quiz wakes up: in the page, it would
 /// make many lessons larger than what a connection delivers at once.
-pub fn quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> Result<Markup, Problem> {
+pub fn quiz(lesson: &Lesson, quiz: &Quiz, book: &Book, lang: Lang) -> Result<Html, Problem> {
     asked(island_data::of_quiz(lesson, quiz, book, lang), &DataFile::Quiz(quiz))
 }
 
@@ -140,7 +140,7 @@ pub fn quiz_alone(
     quiz: &Quiz,
     book: &Book,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     let data = island_data::of_whole_quiz(lesson, quiz, book, lang)?;
     let script = script(&data, lang);
     Ok(html! {
@@ -158,17 +158,24 @@ pub fn prediction(
     steps: &[CaseStep],
     book: &Book,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     let data = island_data::of_prediction(lesson, question, book, lang)?;
+    // Nobody can answer on paper, so web/loader/page/view.ts adds this for printing.
+    let solved = data.figure.as_ref().map(|figure| {
+        let setup = Setup::clone(&figure.setup);
+        printed_case(&question.id, &figure.text, setup, steps.to_vec(), lang)
+    });
+    let solved = solved.transpose()?;
     Ok(html! {
         div.predict data-case[!steps.is_empty()] {
             (asked(data, &DataFile::Prediction(question))?)
             @if !steps.is_empty() { (plain_list(steps)) }
+            @if let Some(solved) = solved { template { div.solved-guess { (solved) } } }
         }
     })
 }
 
-fn asked(data: QuizData, file: &DataFile<'_>) -> Result<Markup, Problem> {
+fn asked(data: QuizData, file: &DataFile<'_>) -> Result<Html, Problem> {
     let lang = data.lang;
     let lesson = data.lesson.clone();
     Ok(html! {
@@ -179,7 +186,7 @@ fn asked(data: QuizData, file: &DataFile<'_>) -> Result<Markup, Problem> {
 }
 
 /// The review.
-pub fn review(data: QuizData) -> Result<Markup, Problem> {
+pub fn review(data: QuizData) -> Result<Html, Problem> {
     let lang = html_lang(data.lang);
     Ok(html! { fencelab-quiz.review lang=(lang) data-src="review.json" { (quiz_picture(data)?) } })
 }
@@ -190,7 +197,7 @@ pub fn question(
     question: &Question,
     book: &Book,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     let setup = |name: &str, text: &str| lesson.embedded_setup(name, text, lang);
     let mut data = island_data::of_question(lesson, question, setup, lang)?;
     feedback::add_to(&mut data, book)?;
@@ -198,7 +205,7 @@ pub fn question(
 }
 
 /// A quiz whose data is all in the page.
-pub fn quiz_with_data(data: QuizData) -> Result<Markup, Problem> {
+pub fn quiz_with_data(data: QuizData) -> Result<Html, Problem> {
     let lang = data.lang;
     let lesson = data.lesson.clone();
     let script = script(&data, lang);
@@ -207,7 +214,7 @@ pub fn quiz_with_data(data: QuizData) -> Result<Markup, Problem> {
     )
 }
 
-fn quiz_picture(data: QuizData) -> Result<Markup, Problem> {
+fn quiz_picture(data: QuizData) -> Result<Html, Problem> {
     rendered::<QuizIsland>(QuizData { still: true, ..data }.into())
 }
 
@@ -217,7 +224,7 @@ pub fn level(
     filed: &Filed,
     book: &Book,
     lang: Lang,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     // The scripts find a lesson's level by this, and link to it.
     let id = lesson.map(|_| format!("Level-{}", filed.id()));
     let src = lesson.map(|_| DataFile::Level(filed).name());
@@ -235,11 +242,7 @@ pub fn level(
 }
 
 /// An interview question.
-pub fn interview(
-    lesson: &str,
-    interview: &Interview<Words>,
-    lang: Lang,
-) -> Result<Markup, Problem> {
+pub fn interview(lesson: &str, interview: &Interview<Words>, lang: Lang) -> Result<Html, Problem> {
     let interview = interview.in_lang(lang);
     let data = InterviewData { lang, lesson: lesson.to_owned(), interview, still: true };
     let script = script(&data, lang);
@@ -248,20 +251,20 @@ pub fn interview(
 }
 
 /// The editor of "Check my SQL".
-pub fn check_sql(data: CheckSqlData, lang: Lang) -> Result<Markup, Problem> {
+pub fn check_sql(data: CheckSqlData, lang: Lang) -> Result<Html, Problem> {
     let script = script(&data, lang);
     let picture = rendered::<CheckSqlIsland>(data.into())?;
     Ok(html! { fencelab-sql lang=(html_lang(lang)) { (picture) (script) } })
 }
 
 /// The island's data, after a note for readers whose scripts didn't run.
-fn script(data: &impl Serialize, lang: Lang) -> Markup {
+fn script(data: &impl Serialize, lang: Lang) -> Html {
     // In a script element, only `<` could end the data early.
     let data = json!(data).to_string().replace('<', "\\u003c");
-    html! { (without_script(lang)) script type="application/json" { (PreEscaped(data)) } }
+    html! { (without_script(lang)) script type="application/json" { (Html::from_already_escaped(data)) } }
 }
 
-fn without_script(lang: Lang) -> Markup {
+fn without_script(lang: Lang) -> Html {
     html! {
         p.fl-note.fl-note-scripts hidden {
             (pick!(lang,
@@ -272,7 +275,7 @@ fn without_script(lang: Lang) -> Markup {
 }
 
 /// Renders a component once, to HTML.
-fn rendered<Island: BaseComponent>(props: Island::Properties) -> Result<Markup, Problem> {
+fn rendered<Island: BaseComponent>(props: Island::Properties) -> Result<Html, Problem> {
     let island = type_name::<Island>();
     let runtime = runtime::Builder::new_current_thread().build().map_err(|error| {
         Problem::new(
@@ -287,7 +290,7 @@ fn rendered<Island: BaseComponent>(props: Island::Properties) -> Result<Markup, 
             bilingual!(zh: "{island}画出来是空的", en: "{island} has drawn nothing"),
         ));
     }
-    Ok(PreEscaped(html))
+    Ok(Html::from_already_escaped(html))
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@ use fencelab::wording::Lang;
 use fencelab_diagram::{controls::Setup, layout::FigureAxis};
 use fencelab_lesson::question::{Question, Quiz};
 use fencelab_playground::{ChallengeData, FigureProps, LevelData, QuizData};
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde::Serialize;
 use serde_json::json;
 
@@ -184,7 +184,7 @@ struct Spare {
 
 /// Lists the questions and levels that a lesson has but doesn't show. An attempt that began with an earlier version may
 /// need them (web/loader/frame/attempt-page.ts).
-pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Html {
     let others = lesson.quizzes.values().filter(|quiz| !is_shown(quiz, lesson, lang));
     let mut spare = spare_in(others, lesson, "");
     for filed in level::former_of(lesson, &book.levels, lang) {
@@ -200,7 +200,7 @@ pub fn spare_questions(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
 }
 
 /// The same for a page with one quiz. `folder` leads from there to the lesson's.
-pub fn spare_beside(quiz: &Quiz, lesson: &Lesson, folder: &str) -> Markup {
+pub fn spare_beside(quiz: &Quiz, lesson: &Lesson, folder: &str) -> Html {
     let others = lesson.quizzes.values().filter(|other| other.id != quiz.id);
     spare_list(lesson, &spare_in(others, lesson, folder))
 }
@@ -228,6 +228,6 @@ fn spare_in<'a>(
     spare
 }
 
-fn spare_list(lesson: &Lesson, spare: &[Spare]) -> Markup {
+fn spare_list(lesson: &Lesson, spare: &[Spare]) -> Html {
     html! { @if !spare.is_empty() { div hidden data-lesson=(lesson.id) data-spare=(json!(spare)) {} } }
 }

@@ -11,7 +11,7 @@ use crate::{
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_playground::{LabPage, ShelfEntry, ShelfSection, Start, cases};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Below the root of a language.
 pub const PATH: &str = "lab/";
@@ -33,7 +33,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(book: &Book, shelf: &Shelf, lang: Lang) -> Result<Markup, Problem> {
+pub fn body(book: &Book, shelf: &Shelf, lang: Lang) -> Result<Html, Problem> {
     let cases = book.cases.iter().map(|case| for_island(case, lang)).collect();
     Ok(html! {
         h1.fl-said { (about(lang).0) }
@@ -47,7 +47,7 @@ pub fn body(book: &Book, shelf: &Shelf, lang: Lang) -> Result<Markup, Problem> {
 }
 
 /// Without scripts nothing can be opened, but a link to an example still leads to what it's about.
-fn listed(section: &ShelfSection) -> Markup {
+fn listed(section: &ShelfSection) -> Html {
     html! {
         h2 id=(section.id) { (section.title) }
         ul {

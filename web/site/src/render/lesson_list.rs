@@ -14,10 +14,10 @@ use crate::{
 };
 use fencelab::{pick, say, wording::Lang};
 use fencelab_lesson::review::DAYS_MAX;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// All lessons, and what else there is to do.
-pub fn list(book: &Book, lang: Lang) -> Markup {
+pub fn list(book: &Book, lang: Lang) -> Html {
     let end = end(book, lang);
     html! {
         ol.lessons id=(LESSONS_ID) data-course data-ours[book.author == Author::Project] data-end=(end.path) data-end-label=(end.label) {
@@ -51,7 +51,7 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
     }
 }
 
-fn place(path: &str, (title, about): (&str, &str)) -> Markup {
+fn place(path: &str, (title, about): (&str, &str)) -> Html {
     html! { li { a href=(path) { (title) } p { (about) } } }
 }
 

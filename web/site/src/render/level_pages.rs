@@ -9,7 +9,7 @@ use crate::{
     render::{code, island, markdown::in_phrases},
 };
 use fencelab::{pick, say, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The title and description of the list.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
@@ -32,7 +32,7 @@ pub fn name(filed: &Filed, lang: Lang) -> String {
 }
 
 /// The content of the list's page: a map of tiles, which web/loader/course/level-map.ts fills.
-pub fn list(book: &Book, lang: Lang) -> Markup {
+pub fn list(book: &Book, lang: Lang) -> Html {
     let (title, about) = about(lang);
     let numbered: Vec<(usize, &Filed)> = (1..).zip(&book.levels).collect();
     html! {
@@ -56,13 +56,13 @@ pub fn list(book: &Book, lang: Lang) -> Markup {
 }
 
 /// Without scripts, nobody knows how many are solved.
-fn count(levels: usize, lang: Lang) -> Markup {
+fn count(levels: usize, lang: Lang) -> Html {
     let unit = if levels == 1 { " level" } else { " levels" };
     html! { span.levels-count { (levels) (say!(lang, zh: "关", en: "{unit}")) } }
 }
 
 /// Levels in a row that name the same chapter, or none, each with its number.
-fn chapter(levels: &[(usize, &Filed)], lang: Lang) -> Markup {
+fn chapter(levels: &[(usize, &Filed)], lang: Lang) -> Html {
     let (first_number, first) = levels[0];
     let title = first.chapter.in_lang(lang);
     html! {
@@ -84,7 +84,7 @@ fn chapter(levels: &[(usize, &Filed)], lang: Lang) -> Markup {
 }
 
 /// The content of a level's page.
-pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Result<Markup, Problem> {
+pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Result<Html, Problem> {
     let shows =
         |lesson| level::shown_in(lesson, &book.levels, lang).any(|it| it.file == filed.file);
     Ok(html! {
@@ -100,7 +100,7 @@ pub fn page(filed: &Filed, book: &Book, lang: Lang) -> Result<Markup, Problem> {
 }
 
 /// Links to the levels of the question page at this path. Nothing for other pages.
-pub fn of_question(path: &str, book: &Book, lang: Lang) -> Markup {
+pub fn of_question(path: &str, book: &Book, lang: Lang) -> Html {
     let is_its = |it: &&Filed| it.questions().iter().any(|id| path == format!("questions/{id}/"));
     html! {
         @for filed in book.levels.iter().filter(is_its) {

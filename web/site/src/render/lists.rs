@@ -2,7 +2,7 @@
 
 use crate::content::{book::Book, groups::Group, lesson::Lesson};
 use fencelab::wording::Lang;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The title and description of a front page that only lists the lessons.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
@@ -13,7 +13,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// All questions. `to` is the path to their folder, and empty on the list's own page.
-pub fn questions(book: &Book, to: &str, lang: Lang) -> Markup {
+pub fn questions(book: &Book, to: &str, lang: Lang) -> Html {
     html! {
         @for (heading, questions) in grouped(&book.groups.questions, &book.questions, to.is_empty(), lang) {
             (heading)
@@ -27,7 +27,7 @@ pub fn questions(book: &Book, to: &str, lang: Lang) -> Markup {
 }
 
 /// All incidents. `to` is the path to their folder, and empty on the list's own page.
-pub fn incidents(book: &Book, to: &str, lang: Lang) -> Markup {
+pub fn incidents(book: &Book, to: &str, lang: Lang) -> Html {
     html! {
         @for (heading, incidents) in grouped(&book.groups.incidents, &book.incidents, to.is_empty(), lang) {
             (heading)
@@ -49,7 +49,7 @@ fn grouped<'a>(
     pages: &'a [Lesson],
     is_own_page: bool,
     lang: Lang,
-) -> Vec<(Markup, Vec<&'a Lesson>)> {
+) -> Vec<(Html, Vec<&'a Lesson>)> {
     if groups.is_empty() {
         return vec![(html! {}, pages.iter().collect())];
     }

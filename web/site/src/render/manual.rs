@@ -13,7 +13,7 @@ use crate::{
 use fencelab::{pick, wording::Lang};
 use fencelab_diagram::controls::{Setup, element_setup};
 use fencelab_playground::{FigureProps, QuizData};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::HeadingLevel;
 
 /// The class of the manual's pages.
@@ -21,7 +21,7 @@ pub const CLASS: &str = "manual";
 
 /// A link from the page for instructors to the page with this path below the manual. An author's site has no manual, and says
 /// where to find it.
-pub fn see(page: &str, title: &str, book: &Book, lang: Lang) -> Markup {
+pub fn see(page: &str, title: &str, book: &Book, lang: Lang) -> Html {
     let path = format!("{}{page}", manual::PATH);
     html! {
         @if book.manual.is_some() {
@@ -37,7 +37,7 @@ pub fn see(page: &str, title: &str, book: &Book, lang: Lang) -> Markup {
     }
 }
 
-pub fn body(page: &ManualPage, manual: &Manual, book: &Book) -> Result<Markup, Problem> {
+pub fn body(page: &ManualPage, manual: &Manual, book: &Book) -> Result<Html, Problem> {
     let mut markdown = Markdown::new(&page.pictures, &[], LANG);
     let mut blocks = Vec::new();
     for block in &page.blocks {
@@ -65,8 +65,8 @@ pub fn body(page: &ManualPage, manual: &Manual, book: &Book) -> Result<Markup, P
 }
 
 /// On a phone, code scrolls sideways, and that has to work by keyboard too.
-fn with_focusable_code(html: Markup) -> Markup {
-    PreEscaped(html.into_string().replace("<pre>", "<pre tabindex=\"0\">"))
+fn with_focusable_code(html: Html) -> Html {
+    Html::from_already_escaped(html.into_string().replace("<pre>", "<pre tabindex=\"0\">"))
 }
 
 /// What a reader changes or answers is stored under this name, so it follows the example's text and not its place.
@@ -79,7 +79,7 @@ fn timeline(
     has_machines: bool,
     fence: usize,
     page: &ManualPage,
-) -> Result<Markup, Problem> {
+) -> Result<Html, Problem> {
     let attribute = |name: &str| (has_machines && name == "machines").then(String::new);
     let setup = element_setup(text, &attribute, LANG)
         .map_err(|mut mistakes| Problem::from(mistakes.remove(0).message).at(page.place(fence)))?;
@@ -87,7 +87,7 @@ fn timeline(
     island::figure(FigureProps::new(CLASS, &example_name(text), text, setup, LANG))
 }
 
-fn quiz(text: &str, fence: usize, page: &ManualPage, book: &Book) -> Result<Markup, Problem> {
+fn quiz(text: &str, fence: usize, page: &ManualPage, book: &Book) -> Result<Html, Problem> {
     let name = example_name(text);
     let quiz = quiz_blocks::alone(&name, text, LANG)
         .map_err(|mistake| Problem::new(mistake.message).at(page.place(fence + mistake.line)))?;
@@ -104,7 +104,7 @@ fn has_page(part: &Part, page: &ManualPage) -> bool {
 }
 
 /// All pages, and the sections of this one.
-fn list(page: &ManualPage, manual: &Manual) -> Markup {
+fn list(page: &ManualPage, manual: &Manual) -> Html {
     let items = html! {
         @for part in &manual.parts {
             li {
@@ -118,7 +118,7 @@ fn list(page: &ManualPage, manual: &Manual) -> Markup {
     sections::nav("Contents", items)
 }
 
-fn list_item(listed: &ManualPage, shown: &ManualPage) -> Markup {
+fn list_item(listed: &ManualPage, shown: &ManualPage) -> Html {
     let is_shown = listed.path == shown.path;
     let sections = shown.sections().filter(|section| section.level == HeadingLevel::H2);
     html! {
@@ -131,7 +131,7 @@ fn list_item(listed: &ManualPage, shown: &ManualPage) -> Markup {
     }
 }
 
-fn way_on(page: &ManualPage, manual: &Manual) -> Markup {
+fn way_on(page: &ManualPage, manual: &Manual) -> Html {
     let previous = manual.pages().take_while(|other| other.path != page.path).last();
     let next = manual.pages().skip_while(|other| other.path != page.path).nth(1);
     html! {

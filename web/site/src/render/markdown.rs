@@ -10,7 +10,7 @@ use crate::{
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::phrases;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, Tag, TagEnd, html::push_html};
 
 /// Writes the Markdown of one page.
@@ -39,8 +39,8 @@ impl<'a> Markdown<'a> {
         }
     }
 
-    pub fn html(&mut self, events: &[Placed]) -> Markup {
-        let raw = |markup: Markup| Event::InlineHtml(markup.into_string().into());
+    pub fn html(&mut self, events: &[Placed]) -> Html {
+        let raw = |markup: Html| Event::InlineHtml(markup.into_string().into());
         let (mut out, mut at) = (Vec::new(), 0);
         // What each open link ends with.
         let mut ends = Vec::new();
@@ -116,11 +116,11 @@ impl<'a> Markdown<'a> {
         });
         let has_html =
             events.iter().any(|(_, event)| matches!(event, Event::Html(_) | Event::InlineHtml(_)));
-        PreEscaped(if has_html { sanitized(&html) } else { html })
+        Html::from_already_escaped(if has_html { sanitized(&html) } else { html })
     }
 
     /// The footnotes of the page, in the order of their numbers.
-    pub fn footnotes(&mut self, texts: &[&[Placed]]) -> Markup {
+    pub fn footnotes(&mut self, texts: &[&[Placed]]) -> Html {
         html! {
             ol.footnotes aria-label=(pick!(self.lang, zh: "脚注", en: "Footnotes")) {
                 @for (number, text) in (1..).zip(texts) {
@@ -133,7 +133,7 @@ impl<'a> Markdown<'a> {
         }
     }
 
-    fn reference(&mut self, number: &str) -> Markup {
+    fn reference(&mut self, number: &str) -> Html {
         let is_first = !self.referred.iter().any(|it| it == number);
         self.referred.push(number.to_owned());
         // No slug has a colon.
@@ -142,7 +142,7 @@ impl<'a> Markdown<'a> {
     }
 
     /// A heading's anchors besides its id.
-    fn anchors(&self, id: Option<&str>) -> Markup {
+    fn anchors(&self, id: Option<&str>) -> Html {
         let Some(heading) = self.headings.iter().find(|heading| Some(&*heading.id) == id) else {
             return html! {};
         };
@@ -173,7 +173,7 @@ impl<'a> Markdown<'a> {
     }
 
     /// Pages load nothing from elsewhere. Of any other picture, its description is left.
-    fn picture(&self, from: &str, description: &str, title: &str, width: Option<&str>) -> Markup {
+    fn picture(&self, from: &str, description: &str, title: &str, width: Option<&str>) -> Html {
         let file = self.attachments.get(from);
         let size = file.and_then(|it| it.size).filter(|_| width.is_none());
         let width = width.map(str::to_owned).or(size.map(|size| size.width.to_string()));
@@ -189,7 +189,7 @@ impl<'a> Markdown<'a> {
 }
 
 /// Markdown from a data file, which has no directives, headings or attachments.
-pub fn short_text(text: &str, medium: Medium<'_>, lang: Lang) -> Markup {
+pub fn short_text(text: &str, medium: Medium<'_>, lang: Lang) -> Html {
     let prose = Prose::parse(std::path::PathBuf::new(), text, "", lang);
     let attachments = Attachments::new();
     let mut markdown = Markdown::new(&attachments, &[], lang);
@@ -198,7 +198,7 @@ pub fn short_text(text: &str, medium: Medium<'_>, lang: Lang) -> Markup {
 }
 
 /// A heading that wraps only between its phrases, where the style sheet says `word-break: keep-all`.
-pub fn in_phrases(text: &str) -> Markup {
+pub fn in_phrases(text: &str) -> Html {
     html! {
         @for (place, phrase) in phrases(text).into_iter().enumerate() {
             @if place > 0 { wbr; }

@@ -7,7 +7,7 @@ use crate::{
 };
 use fencelab::{pick, wording::Lang};
 use fencelab_playground::FigureProps;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The title of the page.
 pub fn title(note: &Note, lang: Lang) -> String {
@@ -15,7 +15,7 @@ pub fn title(note: &Note, lang: Lang) -> String {
 }
 
 /// The content of the page.
-pub fn body(note: &Note, lang: Lang) -> Result<Markup, Problem> {
+pub fn body(note: &Note, lang: Lang) -> Result<Html, Problem> {
     Ok(html! {
         h1 { (note.name.in_lang(lang)) }
         div.short { p { (note.lead.in_lang(lang)) } }
@@ -37,7 +37,7 @@ pub fn body(note: &Note, lang: Lang) -> Result<Markup, Problem> {
     })
 }
 
-fn table(note: &Note, lang: Lang) -> Markup {
+fn table(note: &Note, lang: Lang) -> Html {
     let unverified = pick!(lang, zh: "未核实", en: "unverified");
     html! {
         dl.note {

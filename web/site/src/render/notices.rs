@@ -1,7 +1,7 @@
 //! The licences of the code that pages load. Each site and each SCORM package has a copy.
 
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Its name at the root of a site or a package. Authors' own files share that folder.
 pub const FILE: &str = "fencelab-notices.txt";
@@ -15,7 +15,7 @@ pub fn label(lang: Lang) -> &'static str {
 
 /// The link in a package, which has no footer. Leaving the page would end the student's attempt,
 /// so it opens a new tab.
-pub fn in_package(lang: Lang) -> Markup {
+pub fn in_package(lang: Lang) -> Html {
     html! {
         footer.site {
             p {

@@ -8,7 +8,7 @@ use crate::{
     render::lang::html_lang,
 };
 use fencelab::wording::Lang;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, Tag};
 
 /// Which answer to a question with choices counts. A package has no settings, so there's one for each.
@@ -44,11 +44,11 @@ impl Attempts {
 }
 
 /// What tells the system that this is one lesson with one page.
-pub fn manifest<'a>(lesson: &Lesson, names: impl Iterator<Item = &'a str>, lang: Lang) -> Markup {
+pub fn manifest<'a>(lesson: &Lesson, names: impl Iterator<Item = &'a str>, lang: Lang) -> Html {
     let id = format!("fencelab-{}-{}", lesson.id, html_lang(lang));
     let title = lesson.title.in_lang(lang);
     html! {
-        (PreEscaped("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
+        (Html::from_already_escaped_const("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"))
         manifest identifier=(id) version="1.0" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
             xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2" {
             metadata { schema { "ADL SCORM" } schemaversion { "1.2" } }
@@ -87,7 +87,7 @@ impl Medium<'_> {
     }
 
     /// A link, or only its text if its page can't be reached from here.
-    pub fn link(self, to: &str, text: &str) -> Markup {
+    pub fn link(self, to: &str, text: &str) -> Html {
         match self.address(to) {
             Some(address) => html! { a href=(address) { (text) } },
             None => html! { (text) },

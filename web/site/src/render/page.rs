@@ -11,7 +11,7 @@ use crate::{
 use fencelab::{pick, wording::Lang};
 use fencelab_lesson::{Words, bilingual};
 use header::header;
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 use serde::Deserialize;
 
 /// What makes open pages reload.
@@ -82,7 +82,7 @@ pub struct Page<'a> {
     pub has_card: bool,
     /// Its number, if it's a lesson of a course.
     pub position: Option<Position>,
-    pub body: Markup,
+    pub body: Html,
 }
 
 impl Page<'_> {
@@ -147,7 +147,7 @@ pub fn document(page: &Page, site: &Site) -> String {
                 title { (title) }
                 meta name="description" content=(page.description);
                 meta name="color-scheme" content="light dark";
-                link rel="icon" href=(PreEscaped(ICON));
+                link rel="icon" href=(Html::from_already_escaped_const(ICON));
                 meta property="og:type" content="article";
                 meta property="og:site_name" content=(NAME);
                 meta property="og:title" content=(page.title);
@@ -163,7 +163,7 @@ pub fn document(page: &Page, site: &Site) -> String {
                     meta property="og:url" content=(own);
                     (card(place, page))
                 }
-                style { (PreEscaped(UNSTYLED)) }
+                style { (Html::from_already_escaped_const(UNSTYLED)) }
                 link rel="stylesheet" href={ (page.root) (assets.style) };
                 @if site.live && !page.is_alone { script type="module" src={ (page.root) (RELOAD) } {} }
             }
@@ -203,7 +203,7 @@ fn way_to(folder: &str, page: &Page, site: &Site) -> Option<String> {
 
 /// The preview picture of a shared link: the page's own, or the one of the whole site. Its text is for readers who
 /// can't see it.
-fn card(place: &Place, page: &Page) -> Markup {
+fn card(place: &Place, page: &Page) -> Html {
     let of_site = pick!(page.lang,
         zh: "时间线：A暂停到租约过期之后，B拿到锁和令牌42并写入；A醒来，用令牌41写入，覆盖了B。",
         en: "A timeline: A is paused until after its lease has expired. B gets the lock with token 42 and writes. A wakes up and overwrites it with token 41.",
@@ -230,7 +230,7 @@ fn alternate(page: &Page, lang: Lang, place: &Place) -> String {
 
 /// The note for readers whose scripts didn't run, and what they or the host can do. The script
 /// removes it; the style sheet shows it after some seconds, on pages that need a script.
-fn without_scripts(lang: Lang) -> Markup {
+fn without_scripts(lang: Lang) -> Html {
     html! {
         p.fl-note.fl-note-scripts hidden {
             (pick!(lang,
@@ -241,7 +241,7 @@ fn without_scripts(lang: Lang) -> Markup {
 }
 
 /// Licences and privacy. The lab has these in its menu, and other pages in their footer.
-fn small_print(page: &Page, site: &Site) -> Markup {
+fn small_print(page: &Page, site: &Site) -> Html {
     let lang = page.lang;
     html! {
         p {
@@ -288,7 +288,7 @@ fn to_lang(page: &Page, lang: Lang) -> String {
 }
 
 /// A link from a lesson's data. What isn't the address of a page stays text.
-pub fn link(url: &str, name: &str, medium: Medium<'_>) -> Markup {
+pub fn link(url: &str, name: &str, medium: Medium<'_>) -> Html {
     html! { @if is_link(url) { (medium.link(url, name)) } @else { (name) } }
 }
 

@@ -2,10 +2,10 @@
 
 use crate::{content::book::Book, render::manual};
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The warning, with a field for the site's public address.
-pub fn form(book: &Book, lang: Lang) -> Markup {
+pub fn form(book: &Book, lang: Lang) -> Html {
     html! {
         section #address data-address hidden {
             div.address-note {
@@ -31,7 +31,7 @@ pub fn form(book: &Book, lang: Lang) -> Markup {
 }
 
 /// The same in short, for a button that is far below the warning.
-pub fn reminder(lang: Lang) -> Markup {
+pub fn reminder(lang: Lang) -> Html {
     html! {
         p.address-note data-address-reminder hidden {
             (pick!(lang,

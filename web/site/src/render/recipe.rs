@@ -8,15 +8,11 @@ use crate::{
     render::{code, markdown::short_text, package::Medium},
 };
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A recipe with the servers that it ran on, its call, and its note. Its comments are in one language
 /// only, but they hold its conditions, so they're left out only where a note replaces them.
-pub fn text(
-    Recipe { name, text, note, servers }: &Recipe,
-    medium: Medium<'_>,
-    lang: Lang,
-) -> Markup {
+pub fn text(Recipe { name, text, note, servers }: &Recipe, medium: Medium<'_>, lang: Lang) -> Html {
     let language = name.rsplit('.').next().unwrap_or_default();
     let code = |text: &str| code::block(text.trim(), language);
     let Some(note) = note else { return code(text) };
@@ -36,7 +32,7 @@ pub fn text(
 }
 
 /// The lines of a file that matter most, and then the whole file: folded, and as a download.
-pub fn program(Recipe { name, text, .. }: &Recipe, excerpt: Option<&str>, lang: Lang) -> Markup {
+pub fn program(Recipe { name, text, .. }: &Recipe, excerpt: Option<&str>, lang: Lang) -> Html {
     let (_, file_name) = name.split_once('/').unwrap_or_default();
     let language = name.rsplit('.').next().unwrap_or_default();
     let download = pick!(lang, zh: "下载", en: "Download");
@@ -58,7 +54,7 @@ pub fn download_path(name: &str) -> String {
 }
 
 /// A table of a server's answers.
-pub fn results(Results { server, rows }: &Results, lang: Lang) -> Markup {
+pub fn results(Results { server, rows }: &Results, lang: Lang) -> Html {
     html! {
         div.wide.table tabindex="0" {
             table {

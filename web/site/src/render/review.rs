@@ -16,7 +16,7 @@ use fencelab_lesson::{
     review::{DAYS_MAX, ListedTopic},
 };
 use fencelab_playground::QuizData;
-use maud::{Markup, html};
+use maud::{Html, html};
 use std::collections::BTreeMap;
 
 /// The title and description of the page.
@@ -30,7 +30,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(book: &Book, lang: Lang) -> Result<Markup, Problem> {
+pub fn body(book: &Book, lang: Lang) -> Result<Html, Problem> {
     // The first picture is that of a reader without cards.
     let data = QuizData {
         topics: topic::all(book).iter().map(|topic| topic::view(topic.id, book)).collect(),

@@ -2,7 +2,7 @@
 
 use crate::content::{book::Book, manual};
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The page's path below the root of a language.
 pub const PATH: &str = "search/";
@@ -19,7 +19,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(book: &Book, lang: Lang) -> Markup {
+pub fn body(book: &Book, lang: Lang) -> Html {
     let (title, about) = about(lang);
     html! {
         h1 { (title) }
@@ -33,12 +33,12 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
 }
 
 /// The same search, for another page directly below the root of a language. Without scripts, it shows nothing.
-pub fn field(book: &Book) -> Markup {
+pub fn field(book: &Book) -> Html {
     html! { div data-search-field={ "../" (PATH) (INDEX) } data-manual=[manual_index(book)] {} }
 }
 
 /// A search of the manual alone, for its list of pages.
-pub fn field_of_manual() -> Markup {
+pub fn field_of_manual() -> Html {
     html! { div data-search-field=(INDEX) {} }
 }
 

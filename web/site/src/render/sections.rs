@@ -2,7 +2,7 @@
 
 use crate::content::{lesson::Lesson, prose::Heading};
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 use pulldown_cmark::HeadingLevel;
 
 /// A lesson with fewer sections needs no list.
@@ -10,7 +10,7 @@ const SECTIONS_MIN: usize = 3;
 
 const LIST_ID: &str = "fl-sections";
 
-pub fn list(lesson: &Lesson, lang: Lang) -> Markup {
+pub fn list(lesson: &Lesson, lang: Lang) -> Html {
     let headings = lesson.prose(lang).headings.iter();
     let sections: Vec<&Heading> = headings
         .filter(|heading| heading.level == HeadingLevel::H2)
@@ -29,7 +29,7 @@ pub fn list(lesson: &Lesson, lang: Lang) -> Markup {
 }
 
 /// Any list in that place.
-pub fn nav(label: &str, items: Markup) -> Markup {
+pub fn nav(label: &str, items: Html) -> Html {
     html! {
         nav.sections aria-label=(label) {
             button type="button" popovertarget=(LIST_ID) { (label) }

@@ -10,7 +10,7 @@ use fencelab_lesson::{
     record::{StoredAnswer, TestForm},
 };
 use fencelab_playground::{Onward, SelfTestData};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 pub fn data(test: &Lesson, book: &Book, lang: Lang) -> SelfTestData {
     let label = pick!(lang, zh: "去闯关，在代码里找bug →", en: "Find the bugs in the levels →");
@@ -44,7 +44,7 @@ pub fn former_questions(test: &Lesson, lang: Lang) -> Vec<Question<String>> {
 }
 
 /// Follows the prose on the site. A package has no key, and says by itself which answers score.
-pub fn ending(test: &Lesson, book: &Book, lang: Lang) -> Markup {
+pub fn ending(test: &Lesson, book: &Book, lang: Lang) -> Html {
     html! {
         div hidden data-attempts=(Attempts::First.as_text()) {}
         section.answer-key #Print hidden {
@@ -55,7 +55,7 @@ pub fn ending(test: &Lesson, book: &Book, lang: Lang) -> Markup {
     }
 }
 
-fn key(item: &Question<String>, book: &Book, lang: Lang) -> Markup {
+fn key(item: &Question<String>, book: &Book, lang: Lang) -> Html {
     let (right, wrong): (Vec<_>, Vec<_>) =
         ('A'..).zip(item.choices()).partition(|(_, choice)| item.is_right(choice));
     html! {

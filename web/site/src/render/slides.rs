@@ -15,7 +15,7 @@ use crate::{
 };
 use fencelab::{say, wording::Lang};
 use fencelab_playground::CaseStep;
-use maud::{Markup, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 struct Slide {
@@ -24,7 +24,7 @@ struct Slide {
     /// Its number within that part, from 1.
     number: usize,
     title: String,
-    content: Vec<Markup>,
+    content: Vec<Html>,
     /// A slide has at most one figure, which `web/loader/teach/slide-stages.ts` reveals bit by bit.
     has_figure: bool,
 }
@@ -51,7 +51,7 @@ impl Slide {
 }
 
 /// The slides: one with the title, and at least one for each part.
-pub fn slides(class: &Lesson, book: &Book, lang: Lang) -> Result<Markup, Problem> {
+pub fn slides(class: &Lesson, book: &Book, lang: Lang) -> Result<Html, Problem> {
     let slides = split(class, book, lang)?;
     Ok(html! {
         div data-slides {
@@ -138,7 +138,7 @@ fn printed(
     steps: Vec<CaseStep>,
     class: &Lesson,
     lang: Lang,
-) -> Result<Option<Markup>, Problem> {
+) -> Result<Option<Html>, Problem> {
     if let Some(figure) = class.connections_of(directive) {
         let id = format!("fl-printed-{}", directive.line);
         let story = class.story(directive, lang)?.choices;
@@ -150,7 +150,7 @@ fn printed(
 }
 
 /// A prediction's question again, with the right answer and the letter that the room knows it by.
-fn vote(directive: &Directive, class: &Lesson, lang: Lang) -> Option<Markup> {
+fn vote(directive: &Directive, class: &Lesson, lang: Lang) -> Option<Html> {
     let item =
         class.predictions.get(&directive.argument).filter(|_| directive.name == "predict")?;
     let question = item.in_lang(lang);

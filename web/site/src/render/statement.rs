@@ -6,10 +6,10 @@ use crate::{
     render::code,
 };
 use fencelab::{pick, say, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// `line` is where it stands in the prose, which keeps its ids apart from those of another.
-pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Markup {
+pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Html {
     let text = code::block(statement.text.trim_end(), "sql");
     let Some(first) = statement.cases.first() else { return text };
     // No heading gets an id with a capital letter.
@@ -35,7 +35,7 @@ pub fn to_try(statement: &Statement, line: usize, lang: Lang) -> Markup {
 }
 
 /// The token and, if it differs from the first case's, the row.
-fn label(case: &Case, first: &Case, lang: Lang) -> Markup {
+fn label(case: &Case, first: &Case, lang: Lang) -> Html {
     html! {
         span { (pick!(lang, zh: "令牌", en: "token ")) b { (case.token) } }
         @if case.before != first.before {
@@ -50,7 +50,7 @@ fn label(case: &Case, first: &Case, lang: Lang) -> Markup {
     }
 }
 
-fn question(case: &Case, table: Table, lang: Lang) -> Markup {
+fn question(case: &Case, table: Table, lang: Lang) -> Html {
     let (column, value) = (table.column(), table.new_value());
     html! {
         p.try-count { (pick!(lang, zh: "会更新几行？", en: "How many rows change?")) }
@@ -63,7 +63,7 @@ fn question(case: &Case, table: Table, lang: Lang) -> Markup {
     }
 }
 
-fn answer(case: &Case, table: Table, lang: Lang) -> Markup {
+fn answer(case: &Case, table: Table, lang: Lang) -> Html {
     let (count, rows) = (case.changed, if case.changed == 1 { "row" } else { "rows" });
     let after = match (case.value, &case.after) {
         (Some(value), Some(fence)) => cells(&value.to_string(), fence),
@@ -77,7 +77,7 @@ fn answer(case: &Case, table: Table, lang: Lang) -> Markup {
 }
 
 /// The row before the statement, and after it.
-fn row(case: &Case, table: Table, after: &Markup, lang: Lang) -> Markup {
+fn row(case: &Case, table: Table, after: &Html, lang: Lang) -> Html {
     let before = match &case.before {
         Some(fence) => cells(&table.old_value().to_string(), fence),
         None => no_cells(lang),
@@ -91,11 +91,11 @@ fn row(case: &Case, table: Table, after: &Markup, lang: Lang) -> Markup {
     }
 }
 
-fn cells(value: &str, fence: &str) -> Markup {
+fn cells(value: &str, fence: &str) -> Html {
     html! { td { (value) } td.try-fence { (fence) } }
 }
 
-fn no_cells(lang: Lang) -> Markup {
+fn no_cells(lang: Lang) -> Html {
     html! { td.try-none colspan="2" { (no_row(lang)) } }
 }
 

@@ -10,9 +10,8 @@ use crate::{
 };
 use fencelab::wording::Lang;
 use fencelab_playground::CaseStep;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, Tag, TagEnd};
-use yew::Html;
 
 /// The steps of a directive on its lesson's page. `next` is the block after it.
 ///
@@ -32,7 +31,7 @@ pub fn on_page(
         let sentences = html! { div.fl-case-text { (markdown.html(content)) } };
         CaseStep {
             event,
-            content: Html::from_html_unchecked(sentences.into_string().into()),
+            content: yew::Html::from_html_unchecked(sentences.into_string().into()),
             text: plain(content).trim().to_owned(),
         }
     });
@@ -63,11 +62,11 @@ pub fn elsewhere(
 }
 
 /// The steps without their figure.
-pub fn plain_list(steps: &[CaseStep]) -> Markup {
+pub fn plain_list(steps: &[CaseStep]) -> Html {
     html! {
         ol {
             @for step in steps {
-                li data-event=(step.event) { @if let Html::VRaw(sentences) = &step.content { (PreEscaped(&sentences.html)) } }
+                li data-event=(step.event) { @if let yew::Html::VRaw(sentences) = &step.content { (Html::from_already_escaped(sentences.html.to_string())) } }
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::{content::syntax::Topic, render::code};
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The title and description of the page.
 pub fn about(lang: Lang) -> (&'static str, &'static str) {
@@ -18,7 +18,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page, below its description.
-pub fn body(topics: &[Topic], lang: Lang) -> Markup {
+pub fn body(topics: &[Topic], lang: Lang) -> Html {
     html! {
         ul.questions {
             @for topic in topics { li { a href={ "#" (topic.id) } { (topic.title.in_lang(lang)) } } }
@@ -27,7 +27,7 @@ pub fn body(topics: &[Topic], lang: Lang) -> Markup {
     }
 }
 
-fn section(topic: &Topic, lang: Lang) -> Markup {
+fn section(topic: &Topic, lang: Lang) -> Html {
     html! {
         h2 id=(topic.id) { (topic.title.in_lang(lang)) }
         p { (code::inline(topic.lead.in_lang(lang))) }

@@ -9,7 +9,7 @@ use crate::{
     render::{course, fingerprints},
 };
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::{Value, json};
 
 /// The file with the challenge whose answer goes on the card.
@@ -24,7 +24,7 @@ pub fn about(lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(takeaway: &Takeaway, book: &Book, lang: Lang) -> Markup {
+pub fn body(takeaway: &Takeaway, book: &Book, lang: Lang) -> Html {
     let all_levels: Vec<&str> = book.levels.iter().map(Filed::id).collect();
     html! {
         (course::bar(None, book, lang))

@@ -8,7 +8,7 @@ use crate::{
     render::{manual, public_address},
 };
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The most students that a test is made for.
 const STUDENTS_MAX: usize = 200;
@@ -30,7 +30,7 @@ pub fn about(book: &Book, lang: Lang) -> (&'static str, &'static str) {
 }
 
 /// The content of the page.
-pub fn body(book: &Book, lang: Lang) -> Markup {
+pub fn body(book: &Book, lang: Lang) -> Html {
     let (title, about) = about(book, lang);
     let has_packages = book.packaged().next().is_some();
     html! {
@@ -62,7 +62,7 @@ pub fn body(book: &Book, lang: Lang) -> Markup {
 }
 
 /// One setting for the packages and the embeds below it.
-fn first_answers(lang: Lang) -> Markup {
+fn first_answers(lang: Lang) -> Html {
     html! {
         section #scoring {
             h2 { (pick!(lang, zh: "怎样计分", en: "Which answer counts")) }
@@ -79,7 +79,7 @@ fn first_answers(lang: Lang) -> Markup {
     }
 }
 
-fn self_tests(book: &Book, lang: Lang) -> Markup {
+fn self_tests(book: &Book, lang: Lang) -> Html {
     html! {
         section #self-test {
             h2 { (pick!(lang, zh: "自测", en: "Self-test")) }
@@ -101,7 +101,7 @@ fn self_tests(book: &Book, lang: Lang) -> Markup {
 }
 
 /// The statement on the slides doesn't solve this challenge.
-fn homework(book: &Book, lang: Lang) -> Markup {
+fn homework(book: &Book, lang: Lang) -> Html {
     let command = pick!(lang,
         zh: "fencelab grade sql-null \\\n  作业.zip --lang zh \\\n  -o 成绩.csv",
         en: "fencelab grade sql-null \\\n  class.zip -o grades.csv",
@@ -137,7 +137,7 @@ fn homework(book: &Book, lang: Lang) -> Markup {
 }
 
 /// The class at a glance, with the minute at which each part begins.
-fn plan(class: &Lesson, lang: Lang) -> Markup {
+fn plan(class: &Lesson, lang: Lang) -> Html {
     let mut start = 0;
     let parts: Vec<_> = class::parts(class, lang)
         .map(|(heading, part)| {
@@ -171,7 +171,7 @@ fn plan(class: &Lesson, lang: Lang) -> Markup {
     }
 }
 
-fn questions(variants: &Variants, lang: Lang) -> Markup {
+fn questions(variants: &Variants, lang: Lang) -> Html {
     html! {
         section #questions data-variants="variants.json" {
             h2 { (pick!(lang, zh: "每个学生一份不同的试卷", en: "A different test for each student")) }

@@ -7,7 +7,7 @@ use crate::content::{
 use fencelab::{ids::ClientId, timeline::parse, wording::Lang};
 use fencelab_diagram::paint::colour_in;
 use fencelab_lesson::rename;
-use maud::{Markup, html};
+use maud::{Html, html};
 use pulldown_cmark::{Event, Tag};
 use std::collections::BTreeMap;
 
@@ -60,9 +60,9 @@ impl Workers {
     }
 
     /// The text of the event in this place, with its workers coloured. `None` if it has none.
-    pub fn coloured(&self, events: &[Placed], place: usize) -> Option<Markup> {
+    pub fn coloured(&self, events: &[Placed], place: usize) -> Option<Html> {
         let (_, Event::Text(text)) = &events[place] else { return None };
-        let mut markup = html! {};
+        let mut parts = Vec::new();
         let mut copied = 0;
         for (start, _) in text.char_indices() {
             let Some((name, colour)) = self.name_at(text, start).filter(|_| start >= copied) else {
@@ -77,10 +77,10 @@ impl Workers {
             {
                 continue;
             }
-            markup.0 += &html! { (text[copied..start]) b data-colour=(colour) { (name) } }.0;
+            parts.push(html! { (text[copied..start]) b data-colour=(colour) { (name) } });
             copied = end;
         }
-        (copied > 0).then(|| html! { (markup) (text[copied..]) })
+        (copied > 0).then(|| html! { @for part in parts { (part) } (text[copied..]) })
     }
 
     /// The longest name that begins here, and isn't part of a longer word.
@@ -132,8 +132,10 @@ mod tests {
             "[A]拿到锁，[B]在等。[A] 醒来。[worker-1]和worker-12",
         ] {
             let text = expected.replace(['[', ']'], "");
-            let html =
-                workers.coloured(&[(1, Event::Text(text.into()))], 0).expect("it has workers").0;
+            let html = workers
+                .coloured(&[(1, Event::Text(text.into()))], 0)
+                .expect("it has workers")
+                .into_string();
             assert_eq!(html.replace("<b data-colour=\"0\">", "[").replace("</b>", "]"), expected);
         }
     }

@@ -49,6 +49,35 @@ fn a_copy_of_each_lesson_builds_without_a_warning_and_gives_credit() {
 }
 
 #[test]
+fn a_copy_has_each_figure_that_it_shows_and_none_of_our_history() {
+    let folder = scratch("retold");
+    let copy =
+        copy_lesson("02-timeline", &folder.join("lessons"), Some(Lang::En)).expect("it is there");
+    for (name, text) in &copy.files {
+        for ours in ["former", "retired", "embed", "raised.tl"] {
+            assert!(
+                !text.contains(ours) || name.ends_with("en.md"),
+                "{} has {ours}",
+                name.display()
+            );
+        }
+        let name =
+            name.to_string_lossy().replace("02-timeline", "01-seats").replace("price", "seat");
+        put(
+            &folder.join("lessons").join(name),
+            text.replace("price", "seat").replace("Price", "Seat"),
+        );
+    }
+    assert_eq!(told(&folder), "");
+
+    let site = built(&folder);
+    let is_of_lesson = |path: &&String| path.contains("01-seats") || path.contains("review");
+    for path in site.keys().filter(is_of_lesson) {
+        assert!(!site[path].contains("price"), "{path} has a price");
+    }
+}
+
+#[test]
 fn a_copy_joins_the_lessons_that_are_there() {
     let folder = starter("joined", "zh");
     assert_eq!(add("5", &folder, None), [Lang::Zh]);

@@ -5,6 +5,13 @@ use crate::words::{self, words};
 use fencelab::{printable::visible, say, timeline::Drag, wording::Lang};
 
 impl Figure {
+    /// Whether the author has asked a question, or said what to do.
+    #[must_use]
+    pub fn has_authors_task(&self) -> bool {
+        let is_in_text = self.story.parsed.figure().ask.is_some();
+        is_in_text || !self.setup.ask.is_empty() || !self.setup.say.is_empty()
+    }
+
     /// What to do, and what to find out. Once a lesson or an attribute says either, we add no words of our own.
     #[must_use]
     pub fn task(&self, lang: Lang) -> String {

@@ -2,9 +2,10 @@
 
 use crate::paint::Canvas;
 use fencelab::{
-    ids::{ClientId, Value},
+    ids::{ClientId, LockId, Value},
     lease::Denied,
     sim::{Event, EventKind, Request},
+    time::Ms,
     timeline::ast::{Action, AskKind, Guarded, LockFault, Statement, StoreFault},
     token::Token,
 };
@@ -35,6 +36,8 @@ pub enum Attempt {
     Heal,
     Clock(i32),
     Expiry,
+    /// A lease ends early, because a node has restarted without it.
+    Forgotten,
     NoReply,
     /// A request to the lock service never arrives.
     RequestLost,
@@ -70,7 +73,11 @@ pub fn of(canvas: &Canvas, event: &Event) -> Option<(Attempt, Reply)> {
     if is_of_job
         || matches!(
             attempt,
-            Attempt::Turn | Attempt::Expiry | Attempt::NoReply | Attempt::RequestLost
+            Attempt::Turn
+                | Attempt::Expiry
+                | Attempt::Forgotten
+                | Attempt::NoReply
+                | Attempt::RequestLost
         )
     {
         return None;
@@ -125,6 +132,9 @@ fn whole(canvas: &Canvas, event: &Event) -> Option<(Attempt, Reply)> {
         Kind::ReplyLost { .. } | Kind::AnswerLost { .. } => (Attempt::NoReply, Reply::None),
         Kind::JobStarted { .. } => (Attempt::Job, Reply::Yes),
         Kind::JobSkipped { .. } => (Attempt::Job, Reply::No),
+        Kind::LeaseExpired { lock, .. } if is_forgotten(canvas, lock, event.at) => {
+            (Attempt::Forgotten, Reply::None)
+        }
         Kind::LeaseExpired { .. } => (Attempt::Expiry, Reply::None),
         Kind::CutOff { .. } | Kind::StoreUnreachable { .. } => (Attempt::CutOff, Reply::None),
         Kind::Reconnected { .. } => (Attempt::Heal, Reply::None),
@@ -149,6 +159,20 @@ fn whole(canvas: &Canvas, event: &Event) -> Option<(Attempt, Reply)> {
         | Kind::WriteForwarded { .. }
         | Kind::JobEnded { .. } => return None,
     })
+}
+
+/// Whether a node of this lock comes back empty at this time.
+fn is_forgotten(canvas: &Canvas, lock: LockId, at: Ms) -> bool {
+    let has_nodes =
+        canvas.story.timeline().locks.get(lock.index()).is_some_and(|spec| spec.nodes > 0);
+    has_nodes
+        && canvas.run.events.iter().any(|event| match event.kind {
+            EventKind::LockFault {
+                lock: own,
+                fault: LockFault::NodeCrash { length, keeps_lock: false, .. },
+            } => own == lock && event.at.plus(length) == at,
+            _ => false,
+        })
 }
 
 fn write(canvas: &Canvas, event: &Event, request: &Request) -> Attempt {

@@ -10,16 +10,21 @@ use crate::{
     words::{clock, lock_fault, store_fault},
 };
 use fencelab::{
+    clock::Clock,
     ids::Cast,
     say,
     sim::{Event, EventKind, LeaseSpan, PauseSpan},
     store::{Policy, Reason},
     time::Ms,
-    timeline::ast::{LockFault, LockSpec, Timeline},
+    timeline::{
+        ast::{LockFault, LockSpec, Timeline},
+        spell_time,
+    },
     token::{AtEnd, Token, TokenSource},
     verdict::{Impact, Property},
     wording::{self, Lang},
 };
+use std::cmp::Ordering;
 
 /// Of a token with more digits, only the last four are shown.
 const DIGITS_MAX: usize = 6;
@@ -105,6 +110,25 @@ pub fn pause(pause: &PauseSpan, length: &str, loses_lock: bool, lang: Lang) -> V
     texts.push(say!(lang, zh: "暂停{length}", en: "paused {length}"));
     texts.push(say!(lang, zh: "暂停", en: "paused"));
     texts
+}
+
+pub fn wait(length: &str, lang: Lang) -> Vec<String> {
+    vec![
+        say!(lang, zh: "这一步耗时{length}", en: "this step takes {length}"),
+        say!(lang, zh: "耗时{length}", en: "takes {length}"),
+        length.to_owned(),
+    ]
+}
+
+/// What's wrong with a clock from the start. Nothing for a right one.
+pub fn wrong_clock(Clock { offset_ms, rate_percent: rate }: Clock, lang: Lang) -> Vec<String> {
+    let pace = match rate.cmp(&100) {
+        Ordering::Less => say!(lang, zh: "时钟慢", en: "slow clock"),
+        Ordering::Greater => say!(lang, zh: "时钟快", en: "fast clock"),
+        Ordering::Equal if offset_ms == 0 => return Vec::new(),
+        Ordering::Equal => return vec![clock(offset_ms, lang)],
+    };
+    vec![say!(lang, zh: "{pace}：走速{rate}%", en: "{pace}: {rate}% speed"), pace]
 }
 
 /// The axis may skip a part of a job, so its bar says how long it is.
@@ -247,6 +271,11 @@ pub fn attempt(
         (Attempt::Lock(LockFault::NodeClock { node, .. }), _) => {
             say!(lang, zh: "节点{node}{tried}", en: "node {node}: {tried}")
         }
+        (Attempt::Lock(LockFault::NodeCrash { length, .. }), _) if length < Ms::MAX => {
+            let length = spell_time(length);
+            say!(lang, zh: "{tried}{length}", en: "{tried} for {length}")
+        }
+        (Attempt::Forgotten, _) => say!(lang, zh: "重启后忘了锁", en: "forgets the lease"),
         (Attempt::Write(_) | Attempt::Add(_) | Attempt::Retry, _) => {
             return write(event, attempt, tried, timeline);
         }
@@ -362,6 +391,7 @@ fn tried(attempt: Attempt, cast: &Cast, lang: Lang) -> String {
         Attempt::Job => say!(lang, zh: "开始任务", en: "start job"),
         Attempt::CutOff => say!(lang, zh: "断网", en: "cut off"),
         Attempt::Expiry => say!(lang, zh: "到期", en: "expires"),
+        Attempt::Forgotten => say!(lang, zh: "忘了锁", en: "forgets"),
         Attempt::NoReply => say!(lang, zh: "响应丢了", en: "reply lost"),
         Attempt::RequestLost => say!(lang, zh: "请求丢了", en: "request lost"),
         Attempt::Heal => say!(lang, zh: "网络恢复", en: "reconnect"),

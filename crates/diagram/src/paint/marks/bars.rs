@@ -1,4 +1,4 @@
-//! Draws what lasts: the holder of each lock, each client's lease, pauses and jobs, and each row's values.
+//! Draws what lasts: the holder of each lock, each client's lease, pauses, waits and jobs, and each row's values.
 
 use super::{drawn::ValueSpan, harm, lock_delay, overlap};
 use crate::{
@@ -13,16 +13,19 @@ use crate::{
         labels::{attempt, label, words},
         shape::{Shape, group, line, rect},
     },
-    story::Lane,
+    story::{Lane, Reveal},
 };
 use fencelab::{
     edit::drag::HandleKind,
+    program::Wait,
     sim::{Event, EventKind, JobSpan, LeaseSpan, PauseSpan, Place},
     time::Ms,
 };
 
 /// The height of a pause's bar.
 const PAUSE: f64 = 22.0;
+/// The height of a wait's bar, which leaves room for words below it.
+const WAIT: f64 = 14.0;
 /// A reader's own text spacing can make a label this many times as wide.
 const WIDE_SPACING: f64 = 1.3;
 /// The room between a picture and the edge of a phone's screen.
@@ -33,14 +36,19 @@ pub fn view(canvas: &Canvas) -> Shape {
     let lost = harm::lost_writes(canvas);
     let values = drawn.values.iter();
     let values = values.filter_map(|span| value(canvas, span, lost.contains(&span.since)));
-    group()
+    let below_pauses = group()
         .with(overlap::view(canvas))
         .with(group().with_all(unused_leases(canvas)))
         .with(group().with_all(drawn.leases.iter().filter_map(|span| holder(canvas, span))))
         .with(group().with_all(lock_delay::bars(canvas)))
         .with(group().with_all(drawn.jobs.iter().filter_map(|span| job(canvas, span))))
-        .with(group().with_all(drawn.leases.iter().filter_map(|span| belief(canvas, span))))
-        .with(group().with_all(drawn.pauses.iter().filter_map(|span| pause(canvas, span))))
+        .with(group().with_all(drawn.leases.iter().filter_map(|span| belief(canvas, span))));
+    // A pause lies on top of a wait, so it takes its room first.
+    let pauses = group().with_all(drawn.pauses.iter().filter_map(|span| pause(canvas, span)));
+    let waits = canvas.story.waits.iter().take(canvas.layout.view.most());
+    below_pauses
+        .with(group().with_all(waits.filter_map(|span| wait(canvas, span))))
+        .with(pauses)
         .with(group().with_all(values))
         .with(group().with_all(open_bars(canvas)))
 }
@@ -135,6 +143,31 @@ fn pause(canvas: &Canvas, pause: &PauseSpan) -> Option<Shape> {
     canvas.room.take(Area::new(left + half, y, half, PAUSE / 2.0));
     let class = if pause.crashed { "fl-pause fl-crash" } else { "fl-pause" };
     Some(coloured(canvas.cast, Some(pause.client)).class(class).with_all(shapes))
+}
+
+/// A program's `wait`. It's left out if a reader has changed the run so that its worker acts meanwhile.
+fn wait(canvas: &Canvas, wait: &Wait) -> Option<Shape> {
+    let y = canvas.layout.find(Lane::Client(wait.client))?;
+    let acts = canvas.drawn.events.iter().any(|event| {
+        let is_request =
+            matches!(event.kind, EventKind::WriteSent { .. } | EventKind::Released { .. });
+        let is_during = wait.from < event.at && event.at < wait.until;
+        is_request && is_during && event.kind.client() == Some(wait.client)
+    });
+    let until = match canvas.reveal {
+        Reveal::SoFar(frame) => wait.until.min(frame.now),
+        Reveal::All | Reveal::Before(_) => wait.until,
+    };
+    let (left, right) = ends(canvas, wait.from, until);
+    if acts || right <= left {
+        return None;
+    }
+
+    let texts = words::wait(&canvas.layout.spell(wait.until.minus(wait.from)), canvas.lang);
+    let shapes = bar(canvas, (left, right), (y, WAIT), &texts);
+    let half = (right - left) / 2.0;
+    canvas.room.take(Area::new(left + half, y, half, WAIT / 2.0));
+    Some(coloured(canvas.cast, Some(wait.client)).class("fl-bar fl-wait").with_all(shapes))
 }
 
 /// The event in which a lease expires. A lease can also be released or revoked, or get lost in a failover.

@@ -27,12 +27,14 @@ use fencelab::{
 };
 
 /// How far the middle of a label is from its client's line.
-const BESIDE_LINE: f64 = 19.0;
+pub(super) const BESIDE_LINE: f64 = 19.0;
 
 /// The lane in which a deed is told: its worker's, unless a lock or a store does it by itself.
 fn lane(event: &Event, attempt: Attempt) -> Lane {
     match event.kind.client() {
-        Some(client) if attempt != Attempt::Expiry => Lane::Client(client),
+        Some(client) if !matches!(attempt, Attempt::Expiry | Attempt::Forgotten) => {
+            Lane::Client(client)
+        }
         _ => lane_of(&event.kind),
     }
 }
@@ -61,7 +63,7 @@ fn dot(canvas: &Canvas, event: &Event) -> Option<Shape> {
         return None;
     }
     let (shape, mark) = match (strip.lane, attempt) {
-        (_, Attempt::Expiry | Attempt::NoReply) => return None,
+        (_, Attempt::Expiry | Attempt::Forgotten | Attempt::NoReply) => return None,
         (Lane::Client(client), _) => {
             canvas.room.take(Area::around(x, strip.y, 4.0));
             (coloured(canvas.cast, Some(client)).class("fl-dot"), circle(x, strip.y, 4.5))
@@ -115,6 +117,7 @@ fn is_fault(attempt: Attempt) -> bool {
             | Attempt::Store(_)
             | Attempt::Clock(_)
             | Attempt::CutOff
+            | Attempt::Forgotten
             | Attempt::Heal
             | Attempt::ReleaseOf(_)
     )

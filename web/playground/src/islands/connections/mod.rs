@@ -47,6 +47,8 @@ pub fn ConnectionsIsland(props: &ConnectionsProps) -> Html {
         lang: data.lang,
         is_still: data.still,
         on_rewind: None,
+        on_end: None,
+        is_over: false,
         on_show: show.reform(move |place| Schedule::at_step(&shared, place)),
     };
     let has_steps = !data.steps.is_empty();

@@ -25,7 +25,7 @@ use crate::{
     },
 };
 use fencelab::printable::visible;
-use fencelab_diagram::controls::{Act, Figure};
+use fencelab_diagram::controls::{Act, Figure, steps::is_narrated};
 use state::{Action, State};
 use yew::prelude::*;
 
@@ -97,8 +97,8 @@ struct Introduction {
 /// The task stands with its controls. In a blog, or in place of a hidden outcome, it introduces the picture. Steps do
 /// that too.
 fn introduction(view: &FigureContext, task: &str) -> Introduction {
-    let task = html! { <p class="fl-do">{ task }</p> };
     let setup = &view.props.setup;
+    let task = html! { <p class="fl-do" data-authors={view.figure.has_authors_task().then_some("")}>{ task }</p> };
     if steps::has_steps(view) {
         Introduction { above: Some(steps::list(view)), below: Some(steps::caption(view, task)) }
     } else if setup.is_standalone || setup.hides_outcome {
@@ -120,6 +120,7 @@ fn classes(view: &FigureContext) -> Classes {
     classes!(
         "fl-fig",
         steps::has_steps(view).then_some("fl-with-steps"),
+        is_narrated(view.figure).then_some("fl-narrated"),
         view.props.still.then_some("fl-still"),
         view.figure.has_promise().then_some("fl-promised"),
         view.figure.is_retold().then_some("fl-retold"),

@@ -48,13 +48,17 @@ fn all_steps<'a>(view: &FigureContext<'a>) -> Cow<'a, [CaseStep]> {
 }
 
 fn step_list<'s>(view: &FigureContext, all: &'s [CaseStep]) -> StepList<'s> {
+    let figure = view.figure;
+    let is_narrated = steps::is_narrated(figure);
     StepList {
         steps: all,
-        current: steps::current(view.figure),
-        true_count: steps::true_count(view.figure),
+        current: steps::current(figure),
+        true_count: steps::true_count(figure),
         lang: view.props.lang,
         is_still: view.props.still,
         on_show: view.on(|place| Act::ShowStep(place, wants_less_motion())),
-        on_rewind: steps::is_narrated(view.figure).then(|| view.on(|()| Act::Rewind)),
+        on_rewind: is_narrated.then(|| view.on(|()| Act::Rewind)),
+        on_end: (is_narrated && !steps::is_at_end(figure)).then(|| view.on(|()| Act::Stop)),
+        is_over: is_narrated && figure.playing.is_none() && figure.story == figure.original,
     }
 }

@@ -33,8 +33,9 @@ pub(super) fn outcome(model: &Model, context: &Context) -> (String, Impact) {
 pub(super) fn view(parts: &LabView, outcome: &str, impact: Impact) -> Html {
     let (model, words) = (parts.model, parts.context.words());
     let proved = match impact {
-        Impact::Risk => words.proved_despite_risk,
         Impact::Harm => words.proved_despite_harm,
+        _ if model.has_open_pause() => words.proved_so_far,
+        Impact::Risk => words.proved_despite_risk,
         _ => words.proved,
     };
     html! {

@@ -13,6 +13,8 @@ pub struct QuizSource {
     /// The line of its fence.
     pub line: usize,
     pub text: String,
+    /// Whether its fence says `order=written`.
+    pub keeps_order: bool,
 }
 
 pub fn take(prose: &mut Prose) {
@@ -49,7 +51,10 @@ fn split(events: &[Placed], prose: &mut Prose) {
 
         let line = part[0].0;
         let id = format!("quiz-{}", prose.quizzes.len() + 1);
-        if let Some(Word { name, .. }) = fence.words.first() {
+        let is_order =
+            |word: &Word| word.name == "order" && word.value.as_deref() == Some("written");
+        let keeps_order = fence.words.iter().any(is_order);
+        if let Some(Word { name, .. }) = fence.words.iter().find(|word| !is_order(word)) {
             prose.report(
                 line,
                 Problem::warning(bilingual!(
@@ -61,7 +66,7 @@ fn split(events: &[Placed], prose: &mut Prose) {
         let directive =
             Directive { name: "quiz".to_owned(), argument: id.clone(), line, steps: Vec::new() };
         prose.blocks.push(Block::Directive(directive));
-        prose.quizzes.push(QuizSource { id, line, text: plain(part) });
+        prose.quizzes.push(QuizSource { id, line, text: plain(part), keeps_order });
     }
     if !before.is_empty() {
         prose.blocks.push(Block::Markdown(before));

@@ -75,7 +75,7 @@ impl ChoiceFile {
 
     fn into_choice(self) -> Choice {
         let Self { id, text, feedback, belief, figure, .. } = self;
-        Choice { id, text, feedback, belief, figure }
+        Choice { figure, ..Choice::new(id, text, feedback, belief) }
     }
 
     fn problem(&self, folder: &Folder<'_>, question: &str, message: Words) -> Problem {

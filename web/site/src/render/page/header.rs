@@ -12,12 +12,12 @@ use crate::{
     },
 };
 use fencelab::{pick, say, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A path below the root of a language, and what its link says.
 type Link = (String, &'static str);
 
-pub fn header(page: &Page, site: &Site) -> Markup {
+pub fn header(page: &Page, site: &Site) -> Html {
     let lang = page.lang;
     let home = format!("{}{}/", page.root, lang.as_tag());
     let (main, others) = (main_links(site, lang), other_links(site, lang));
@@ -57,7 +57,7 @@ pub fn header(page: &Page, site: &Site) -> Markup {
 }
 
 /// Shares its row with the lab's own buttons.
-fn lab_header(page: &Page, site: &Site, home: &str, folded: &[Link]) -> Markup {
+fn lab_header(page: &Page, site: &Site, home: &str, folded: &[Link]) -> Html {
     let lang = page.lang;
     let tabs = [(lab::PATH, pick!(lang, zh: "时间线", en: "Timeline")), (check_sql::PATH, "SQL")];
     let more = html! {
@@ -80,7 +80,7 @@ fn lab_header(page: &Page, site: &Site, home: &str, folded: &[Link]) -> Markup {
     }
 }
 
-fn language_link(page: &Page, site: &Site) -> Markup {
+fn language_link(page: &Page, site: &Site) -> Html {
     html! {
         @if let Some(other) = site.other(page.lang) {
             a.language href=(to_lang(page, other)) lang=(html_lang(other)) hreflang=(html_lang(other)) {
@@ -90,7 +90,7 @@ fn language_link(page: &Page, site: &Site) -> Markup {
     }
 }
 
-fn menu(content: Markup, lang: Lang) -> Markup {
+fn menu(content: Html, lang: Lang) -> Html {
     html! {
         details.menu data-menu {
             summary aria-label=(pick!(lang, zh: "菜单", en: "Menu")) {}
@@ -99,7 +99,7 @@ fn menu(content: Markup, lang: Lang) -> Markup {
     }
 }
 
-fn links(home: &str, links: &[Link]) -> Markup {
+fn links(home: &str, links: &[Link]) -> Html {
     html! { @for (path, label) in links { a href={ (home) (path) } { (label) } } }
 }
 

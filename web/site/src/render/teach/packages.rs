@@ -5,9 +5,9 @@ use crate::{
     render::{course, package::Attempts},
 };
 use fencelab::{pick, wording::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
-pub fn section(book: &Book, lang: Lang) -> Markup {
+pub fn section(book: &Book, lang: Lang) -> Html {
     html! {
         section #packages {
             h2 { (pick!(lang, zh: "课件包：把成绩记到教学平台", en: "Packages, for scores in your LMS")) }
@@ -34,7 +34,7 @@ pub fn section(book: &Book, lang: Lang) -> Markup {
 }
 
 /// Of a lesson's two packages, the style sheet shows the one that the page's checkbox asks for.
-fn row(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
+fn row(lesson: &Lesson, book: &Book, lang: Lang) -> Html {
     let packages = Attempts::of(lesson);
     html! {
         tr {
@@ -52,7 +52,7 @@ fn row(lesson: &Lesson, book: &Book, lang: Lang) -> Markup {
 }
 
 /// `web/loader/frame/interactions.ts` writes these values.
-fn report(lang: Lang) -> Markup {
+fn report(lang: Lang) -> Html {
     html! {
         p {
             (pick!(lang,

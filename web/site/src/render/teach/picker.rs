@@ -14,7 +14,7 @@ use crate::{
 };
 use fencelab::{pick, say, wording::Lang};
 use fencelab_lesson::question::{Kind, Question};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A lesson's embeds, the self-tests, or the levels.
 struct Group {
@@ -43,7 +43,7 @@ impl Offer {
     }
 }
 
-pub fn section(book: &Book, lang: Lang) -> Markup {
+pub fn section(book: &Book, lang: Lang) -> Html {
     let groups = groups(book, lang);
     let default = groups.iter().position(|group| group.offers.iter().any(|offer| offer.is_scored));
     html! {

@@ -14,7 +14,7 @@ use crate::{
     explorer::{Explorer, Host, Request},
     ui::note::note,
 };
-use fencelab::{sim::EventKind, time::Ms, verdict::Outcome};
+use fencelab::{sim::EventKind, verdict::Outcome};
 use fencelab_diagram::story::is_one_run;
 use outdated::without_old_expectations;
 use yew::prelude::*;
@@ -65,17 +65,17 @@ fn answer(parts: &LabView) -> Html {
     let text = model.settled_text().to_owned();
     let points_to_cases = parts.props.cases.is_some() && parts.case.is_none();
     let caveat = caveat(model, context);
-    html! { <Explorer lang={context.lang} host={Host::Lab} {text} assumed={parts.assumed.clone()} {points_to_cases} {caveat} {request} /> }
+    let open_end = if model.has_open_pause() { context.words().story_goes_on } else { "" };
+    html! {
+        <Explorer lang={context.lang} host={Host::Lab} {text} assumed={parts.assumed.clone()} {points_to_cases} {caveat} {open_end}
+            {request} />
+    }
 }
 
 /// What a safe answer leaves to the reader.
 fn caveat(model: &Model, context: &Context) -> &'static str {
     let is_rejected = matches!(model.story.run.outcome, Outcome::LateRefused { .. });
-    let stays_paused =
-        model.own_story.run.pauses.iter().any(|pause| !pause.crashed && pause.until == Ms::MAX);
-    if model.is_proved && stays_paused {
-        context.words().story_goes_on
-    } else if model.is_proved && has_only_blind_writes(model) {
+    if model.is_proved && has_only_blind_writes(model) {
         context.words().nobody_reads
     } else if model.is_proved && is_rejected {
         context.words().rejected_is_not_done

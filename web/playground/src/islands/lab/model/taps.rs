@@ -6,6 +6,7 @@ use fencelab::{
     edit::taps::{Position, Tap, only_scene},
     ids::StoreId,
     store::Policy,
+    time::Ms,
     timeline::{
         Timeline,
         ast::{Action, Statement},
@@ -21,6 +22,11 @@ impl Model {
     pub fn position(&self) -> Position {
         let story = self.calm_story();
         self.stand.unwrap_or_else(|| Position::of(&story.parsed, &story.run))
+    }
+
+    /// Whether a worker is paused, and nothing wakes it.
+    pub(in crate::islands::lab) fn has_open_pause(&self) -> bool {
+        self.own_story.run.pauses.iter().any(|pause| !pause.crashed && pause.until == Ms::MAX)
     }
 
     pub(in crate::islands::lab) fn shown_story(&self) -> ShownStory {

@@ -20,6 +20,7 @@ pub fn view(
         let next = if has_boxes { answer.toggled(&choice.id) } else { Answer::Chosen(choice.id.clone()) };
         html! {
             <label key={choice.id.clone()} class={classes!("fl-choice", is_picked.then_some("fl-on"))}
+                data-keeps-place={choice.keeps_place.then_some("")}
                 data-tick={(is_marked && has_boxes).then(|| right_or_wrong(question.is_right(choice)))}>
                 <input type={if has_boxes { "checkbox" } else { "radio" }} name={format!("{}-{}", props.quiz.name, question.id)}
                     value={choice.id.clone()} checked={is_picked} onchange={pick.reform(move |_| next.clone())} />

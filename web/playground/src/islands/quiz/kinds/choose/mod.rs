@@ -69,7 +69,7 @@ pub fn facts_of_option(choose: &Choose<String>, choice: &Choice<String>) -> Opti
 /// A timeline without what tells how it ends: comments and expectations.
 #[must_use]
 pub fn untold(text: &str) -> String {
-    let text = without_captions(text);
+    let text = without_remarks(text);
     let lines = text.lines().filter(|line| !line.trim_start().starts_with("expect ")).map(|line| {
         let mut is_quoted = false;
         let end = line.char_indices().find(|(at, sign)| {
@@ -81,15 +81,16 @@ pub fn untold(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n").trim().to_owned()
 }
 
-/// The plain text without each `caption "…"`, since a caption tells what happens.
-fn without_captions(text: &str) -> String {
+/// The plain text without its title, its notes and its captions, since those may tell what happens.
+fn without_remarks(text: &str) -> String {
     let parsed = parse(&parse(text).plain_text());
     let mut rest = String::new();
-    let mut is_in_caption = false;
+    let mut is_in_remark = false;
     for piece in &parsed.pieces {
         let word = piece.span.of(parsed.text());
-        is_in_caption = parsed.is_about_figure(piece) && (is_in_caption || word == "caption");
-        if !is_in_caption {
+        let begins_remark = ["title", "note", "caption"].contains(&word);
+        is_in_remark = parsed.is_about_figure(piece) && (is_in_remark || begins_remark);
+        if !is_in_remark {
             rest.push_str(word);
         }
     }

@@ -102,13 +102,15 @@ pub fn GuessPicture(GuessProps { question: props, asked }: &GuessProps) -> Html 
     let place = use_node_ref();
     let layout = axis.layout(&asked.story, use_view(&place, WIDTH).width).without_track();
     let slider = Slider::default();
-    let canvas = Canvas::new(
+    let mut canvas = Canvas::new(
         &asked.story,
         &slider,
         &layout,
         props.quiz.lang,
         Reveal::Before(asked.deciding),
     );
+    // Any note may give the answer away.
+    canvas.outdated_from = Some(0);
     translatable(
         html! { <div class="fl-guess-picture" ref={place}>{ static_view(&paint::question(&canvas)) }</div> },
     )

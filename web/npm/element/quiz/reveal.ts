@@ -1,0 +1,43 @@
+// A plugin for reveal.js: starts the blocks of its Markdown, and gives each figure the attribute `slide`.
+
+import { make } from "../dom";
+import { startCodeBlocks } from "./code-blocks";
+
+// What we use of https://revealjs.com/api/.
+interface Deck {
+  getConfig(): { markdown?: { extensions?: object[] } };
+  configure(config: object): void;
+  getRevealElement(): HTMLElement;
+  on(event: "ready", listener: () => void): void;
+  layout(): void;
+}
+
+export const reveal = {
+  id: "fencelab",
+  init(deck: Deck): void {
+    const { markdown } = deck.getConfig();
+    const extensions = [...(markdown?.extensions ?? []), { name: "code", renderer: keptBlock }];
+    deck.configure({ markdown: { ...markdown, extensions } });
+    deck.on("ready", () => void start(deck));
+  },
+};
+
+// reveal.js would cut a block's first line at its first quote. Returning `false` leaves the block to reveal.js.
+function keptBlock({ lang = "", text }: { lang?: string; text: string }): string | false {
+  if (!/^(timeline|fencelab-quiz)(?![\w.-])/i.test(lang)) return false;
+  // A timeline may be another tool's. A quiz's code would show its answers until it starts.
+  const block = /^timeline/i.test(lang) ? make("pre", "", make("code", "nohighlight", text)) : make("pre");
+  block.dataset["fencelabFence"] = lang;
+  block.dataset["fencelabText"] = text;
+  return block.outerHTML;
+}
+
+async function start(deck: Deck): Promise<void> {
+  for (const element of await startCodeBlocks(deck.getRevealElement())) {
+    if (element.localName !== "fencelab-timeline") continue;
+    element.setAttribute("slide", "");
+    // With this class, reveal.js gives it the height that the rest of its slide leaves.
+    if (element.matches("section > :only-of-type")) element.classList.add("r-stretch");
+  }
+  deck.layout();
+}
