@@ -26,7 +26,10 @@ test("it's there on paper, and when the question can't be loaded", async ({ page
   await question(page, "/en/03-token/", "clock");
   await page.emulateMedia({ media: "print" });
   await expect(page.locator(BELOW)).toBeVisible();
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await expect(page.locator(".solved-guess .fl-result > p").first()).toBeVisible();
   await page.emulateMedia({ media: "screen" });
+  await expect(page.locator(".solved-guess").first()).toBeHidden();
   await page.route("**/*.wasm", (route) => route.abort());
   await Promise.all([page.waitForEvent("requestfailed"), page.reload()]);
   await expect(page.locator(BELOW)).toBeVisible();

@@ -2,7 +2,7 @@
 
 /** How the figures and quizzes of a site are made. A block can override the first two: ` ```timeline lang=zh `. */
 export interface FencelabMarkdownOptions {
-  /** A language tag. Chinese ones show Chinese, and all others English. Unless given, figures are English, and quizzes follow the page. */
+  /** A language tag. Chinese ones show Chinese, and all others English. Unless given, figures and quizzes follow the page. */
   lang?: string | undefined;
   /** The colours. Unless given, the picture is light, and the live figure follows the page. */
   theme?: "light" | "dark" | undefined;

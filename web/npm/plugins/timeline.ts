@@ -16,7 +16,8 @@ export function renderTimeline(
 ): Rendered {
   const theme = attributes["theme"]?.toLowerCase() === "dark" ? "dark" : "light";
   // On a slide, the picture mustn't give the ending away before the figure starts.
-  const shown = "slide" in attributes && !("machines" in attributes) ? { ...attributes, verdict: "hidden" } : attributes;
+  const shown =
+    "slide" in attributes && !("machines" in attributes) ? { ...attributes, verdict: "hidden" } : attributes;
   const answer = posterOf(text, shown, { lang: isChinese ? "zh" : "en", theme, width });
   if (answer.kind === "mistakes") {
     const mistakes = answer.mistakes.map((parts) => ({ line: 0, message: parts.filter(Boolean).join("\n") }));

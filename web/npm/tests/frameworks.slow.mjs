@@ -2,16 +2,16 @@
 // `cargo xtask release try frameworks` runs them.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
-import { DARK_PAPER, example, hasPaper, LATE, LIGHT_PAPER, openTab, shortenPause } from "./figure.mjs";
+import { DARK_PAPER, example, hasPaper, hasStatus, LATE, LIGHT_PAPER, openTab, shortenPause } from "./figure.mjs";
 import { launchBrowser, output, project, tool } from "./project.mjs";
 
 // Pins the dependencies of the versions below.
-const PUBLISHED_BEFORE = "2026-12-29";
+const PUBLISHED_BEFORE = "2027-01-10";
 const VITE = "vite@8.4.4";
 const REACT = ["react@19.3.1", "react-dom@19.3.1"];
 // Vue and MDX would run what is in braces, and read what is in angle brackets.
@@ -50,8 +50,8 @@ const freePort = async () => {
   return port;
 };
 
-/** Starts a server of the project, drags the figure on its first page, and goes on with `more`. */
-const dragsIn = async (place, [name, ...args], more) => {
+/** Starts a server of the project, and calls `use` on this page. */
+const visits = async (place, [name, ...args], page, use) => {
   const port = await freePort();
   const home = `http://127.0.0.1:${port}/`;
   const host = name === "next" ? "--hostname" : "--host";
@@ -61,10 +61,8 @@ const dragsIn = async (place, [name, ...args], more) => {
   tab.on("request", (request) => requests.push(request.url()));
   try {
     while (server.exitCode === null && !(await fetch(home).catch(() => false))) await sleep(200);
-    await tab.goto(home, { waitUntil: "networkidle" });
-    const figure = tab.locator("fencelab-timeline");
-    await shortenPause(figure);
-    await more(tab, figure);
+    await tab.goto(home + page, { waitUntil: "networkidle" });
+    await use(tab);
     assert.deepEqual(errors, []);
     assert.deepEqual(
       requests.filter((address) => !address.startsWith(home)),
@@ -75,6 +73,14 @@ const dragsIn = async (place, [name, ...args], more) => {
     server.kill();
   }
 };
+
+/** Drags the figure on a page, and goes on with `more`. */
+const dragsIn = (place, server, more, page = "") =>
+  visits(place, server, page, async (tab) => {
+    const figure = tab.locator("fencelab-timeline");
+    await shortenPause(figure);
+    await more(tab, figure);
+  });
 
 const hearsOutcome = (tab) => tab.waitForFunction(() => document.title === "in-order");
 
@@ -177,4 +183,159 @@ test("Docusaurus", async () => {
     ["docusaurus", "serve", "--no-open"],
     followsThemeAndScores('button[aria-label^="Switch between"]'),
   );
+});
+
+const FIGURE = `\`\`\`timeline ask="${ASK}"\n${LATE}\n\`\`\``;
+// A quiz's code stays as it is, also where it looks like a picture or a quotation.
+const CODE = "> ![a](b.png)";
+const INCLUDED = `~~~fencelab-quiz\nWhat is this? ![A dot](dot.svg)\n\n\`\`\`text\n${CODE}\n\`\`\`\n\n- [ ] A lock\n- [x] Secretword\n~~~\n`;
+const DOT = '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><circle cx="4" cy="4" r="4"/></svg>';
+
+const answers = async (tab, figure) => {
+  assert.equal(await figure.locator(".fl-do").textContent(), ASK);
+  const quiz = tab.locator("fencelab-quiz");
+  await quiz.locator("input[value=b]").check();
+  await quiz.getByRole("button", { name: "Check" }).click();
+  assert.equal(await quiz.evaluate((element) => element.score.score), 1);
+  assert.doesNotMatch(await tab.locator("body").innerText(), /\[x]/);
+};
+
+test("Astro", async () => {
+  const place = projectWith(["astro@7.5.8", "@astrojs/markdown-remark@7.4.0"], {
+    "astro.config.mjs": example("// astro.config.mjs"),
+    "src/pages/index.md": `---\nlayout: ../Page.astro\n---\n${MARKDOWN}`,
+    "src/Page.astro": `<html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,"><body><slot />
+      <script>import "fencelab/quiz";</script></body></html>`,
+  });
+  output(program(place, "astro"), ["build"], place);
+  await dragsIn(place, ["vite", "preview"], answers);
+});
+
+/** Builds a site whose page includes a quiz. `scripts` is the folder for the two scripts, and `out` that of the site. */
+const startsIn = async ({ files, scripts, build, out, page, index }) => {
+  const place = projectWith([VITE], { ...files, [`${scripts}/start.js`]: example("startCodeBlocks();") });
+  cpSync(join(place, "node_modules/fencelab/script/quiz.js"), join(place, scripts, "quiz.js"));
+  cpSync(join(place, "node_modules/fencelab/fencelab_blocks.py"), join(place, "fencelab_blocks.py"));
+  build(place);
+  assert.doesNotMatch(readFileSync(join(place, out, index), "utf8"), /secretword/i);
+
+  const check = async (tab, figure) => {
+    await answers(tab, figure);
+    assert.equal(await tab.locator("fencelab-quiz .fl-code-lines").innerText(), CODE);
+    assert.equal(await tab.locator("fencelab-quiz img").evaluate((picture) => picture.naturalWidth), 9);
+  };
+  await dragsIn(place, ["vite", "preview", "--outDir", out], check, page);
+};
+
+/** Installs these packages for Python, and runs it with these arguments. */
+const python = (packages, args) => (place) => {
+  output("python3", ["-m", "venv", ".venv"], place);
+  output(".venv/bin/pip", ["install", "--quiet", ...packages], place);
+  output(".venv/bin/python", args, place);
+};
+
+const MKDOCS_PAGES = {
+  "docs/index.md": "# Home",
+  "docs/notes.md": `# Notes\n\n${FIGURE}\n\n--8<-- "quiz.md"\n`,
+  "docs/dot.svg": DOT,
+  "quiz.md": INCLUDED,
+};
+
+test("MkDocs", () =>
+  startsIn({
+    files: {
+      ...MKDOCS_PAGES,
+      "mkdocs.yml": `${example("# mkdocs.yml")}site_name: Notes\ntheme: { name: material, font: false }
+markdown_extensions: [pymdownx.snippets, pymdownx.superfences]`,
+    },
+    scripts: "docs",
+    build: python(["mkdocs==1.6.1", "mkdocs-material==9.8.4"], ["-m", "mkdocs", "build"]),
+    out: "site",
+    page: "notes/",
+    index: "search/search_index.json",
+  }));
+
+test("Zensical", () =>
+  startsIn({
+    files: {
+      ...MKDOCS_PAGES,
+      "zensical.toml": `${example("# zensical.toml")}pymdownx.snippets = {}\npymdownx.superfences = {}`.replace(
+        "[project]",
+        '[project]\nsite_name = "Notes"\ntheme.font = false',
+      ),
+    },
+    scripts: "docs",
+    build: python(["zensical==0.1.9"], ["-m", "zensical", "build"]),
+    out: "site",
+    page: "notes/",
+    index: "search.json",
+  }));
+
+test("Sphinx", () =>
+  startsIn({
+    files: {
+      "conf.py": `${example("# conf.py")}include_patterns = ["index.md"]\nhtml_extra_path = ["dot.svg"]\nhtml_favicon = "dot.svg"`,
+      "index.md": `# Notes\n\n${FIGURE}\n\n\`\`\`{include} quiz.md\n\`\`\`\n`,
+      "dot.svg": DOT,
+      "quiz.md": INCLUDED,
+    },
+    scripts: "_static",
+    build: python(["sphinx==9.0.4", "myst-parser==5.3.0"], ["-m", "sphinx", ".", "site"]),
+    out: "site",
+    index: "searchindex.js",
+  }));
+
+test("mdBook", () =>
+  startsIn({
+    files: {
+      "book.toml": example("# book.toml").replace("[output.html]", "[output.html]\nhash-files = false"),
+      "src/SUMMARY.md": "- [Notes](index.md)",
+      "src/index.md": `# Notes\n\n${FIGURE}\n\n{{#include ../quiz.md}}\n`,
+      "src/dot.svg": DOT,
+      "quiz.md": INCLUDED,
+    },
+    scripts: ".",
+    build: (place) => {
+      output(
+        "micromamba",
+        ["create", "--yes", "--prefix", "./tool", "--channel", "conda-forge", "mdbook=0.5.2"],
+        place,
+      );
+      output("tool/bin/mdbook", ["build"], place);
+    },
+    out: "book",
+    index: "searchindex.js",
+  }));
+
+test("reveal.js", async () => {
+  const narrated = example("<fencelab-timeline editable>").replace(/<.*>\n/g, "");
+  const slides = [`## Steps\n\n\`\`\`timeline\n${narrated}\`\`\``, `## Drag\n\n${FIGURE}`, INCLUDED];
+  const place = projectWith([VITE, "reveal.js@6.0.2"], {
+    "site/dot.svg": DOT,
+    "site/index.html": `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">
+      <link rel="stylesheet" href="reveal.css"><link rel="stylesheet" href="theme/white.css">
+      <div class="reveal"><div class="slides"><section data-markdown><textarea data-template>\n${slides.join("\n\n---\n\n")}</textarea></section></div></div>
+      <script src="reveal.js"></script><script src="plugin/markdown.js"></script>${example("fencelabQuiz.reveal")}`,
+  });
+  cpSync(join(place, "node_modules/reveal.js/dist"), join(place, "site"), { recursive: true });
+  cpSync(join(place, "node_modules/fencelab/script/quiz.js"), join(place, "site/quiz.js"));
+
+  await visits(place, ["vite", "preview", "--outDir", "site"], "", async (tab) => {
+    const [steps, figure] = [0, 1].map((place) => tab.locator("fencelab-timeline").nth(place));
+    const slide = () => tab.evaluate("Reveal.getIndices().h");
+    await hasStatus(steps, "ready");
+    await hasStatus(figure, "ready");
+    const { y, height } = await steps.locator(".fl-card").boundingBox();
+    assert.ok(y >= 0 && y + height <= tab.viewportSize().height);
+
+    // Five captions and the outcome, and then the second figure's question and outcome.
+    for (const expected of [0, 0, 0, 0, 0, 0, 1, 1]) {
+      await tab.keyboard.press("ArrowRight");
+      assert.equal(await slide(), expected);
+    }
+    await shortenPause(figure);
+    await tab.keyboard.press("ArrowRight");
+    assert.equal(await slide(), 2);
+    await answers(tab, figure);
+  });
 });

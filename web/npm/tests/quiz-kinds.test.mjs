@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { hasStatus, openTab } from "./figure.mjs";
+import { hasStatus, LATE, openTab } from "./figure.mjs";
 import { imported, launchBrowser, project } from "./project.mjs";
 import { renderersIn } from "./renderers.mjs";
 import { read } from "./support.mjs";
@@ -134,4 +134,66 @@ test("a restored exercise whose first button was wrong says that it has no point
   assert.match(await restored.locator(".fl-credit").textContent(), /only your first answer counts/);
   assert.equal(await restored.evaluate(({ score }) => score.score), 0);
   assert.deepEqual(errors, []);
+});
+
+/** Opens a page that has these Markdown blocks, and the script that starts them. */
+const pageWith = async (name, markdown, lang = "en") => {
+  const file = join(place, `${name}.html`);
+  const script = '<script src="node_modules/fencelab/script/quiz.js"></script>';
+  writeFileSync(
+    file,
+    `<!doctype html><html lang="${lang}"><meta charset="utf-8">${RENDERERS.remark(markdown)}${script}`,
+  );
+  const { tab } = await openTab(browser);
+  await tab.goto(pathToFileURL(file).href);
+  return tab;
+};
+
+test("an option about those above stays last, and `order=written` keeps them all in place", async () => {
+  const options = ["Pause", "Network", "Disk", "Clock"];
+  const ordersOf = async (name, attributes, last) => {
+    const list = [...options.map((option) => `- [ ] ${option}`), `- [x] ${last}`].join("\n");
+    const quiz = (seed) => `~~~fencelab-quiz id=q${seed} seed=${seed} ${attributes}\nWhy?\n\n${list}\n~~~\n`;
+    const tab = await pageWith(name, [1, 2, 3, 4].map(quiz).join("\n"));
+    const orders = new Set();
+    for (const element of await tab.locator("fencelab-quiz").all()) {
+      await element.scrollIntoViewIfNeeded();
+      await hasStatus(element, "ready");
+      const shown = await element.locator(".fl-choice").allInnerTexts();
+      assert.equal(shown.at(-1).trim(), last);
+      orders.add(shown.map((option) => option.trim()).join());
+    }
+    return [...orders];
+  };
+  assert.ok((await ordersOf("above", "", "All of the above")).length > 1);
+  assert.ok((await ordersOf("above-zh", "", "以上都是")).length > 1);
+  assert.deepEqual(await ordersOf("written", "order=written", "Cache"), [[...options, "Cache"].join()]);
+});
+
+test("a prediction shows its title and its notes only after the answer", async () => {
+  const timeline = `title "Spoiling title"\nlock L  lease 10s\nstore S  accepts token >= seen\n0s A acquire
+1s A pause 15s note "spoiling note"\n11s B acquire\n13s B write "bob"\n16s A write "ann"`;
+  const options = "- [x] It's rejected. `expect A rejected`\n- [ ] It's accepted. `expect A accepted`";
+  const markdown = `~~~fencelab-quiz\nAnd A's write?\n\n\`\`\`timeline\n${timeline}\n\`\`\`\n\n${options}\n~~~\n`;
+  assert.doesNotMatch(RENDERERS.remark(markdown), /spoiling/i);
+
+  const quiz = (await pageWith("spoilers", markdown)).locator("fencelab-quiz");
+  await quiz.locator(".fl-guess-picture:visible .fl-unknown").first().waitFor();
+  assert.equal(
+    await quiz
+      .getByText(/spoiling/i)
+      .filter({ visible: true })
+      .count(),
+    0,
+  );
+  await quiz.getByRole("radio", { name: "It's rejected" }).check();
+  await quiz.getByRole("button", { name: "Run it" }).click();
+  await quiz.getByText("spoiling note").filter({ visible: true }).first().waitFor();
+});
+
+test("a figure has its page's language", async () => {
+  const tab = await pageWith("chinese", `\`\`\`timeline\n${LATE}\n\`\`\``, "zh-CN");
+  const figure = tab.locator("fencelab-timeline");
+  await hasStatus(figure, "ready");
+  assert.match(await figure.locator(".fl-result").innerText(), /覆盖/);
 });

@@ -74,7 +74,58 @@ test("buttons and keys go through the steps from an empty picture, and the page 
     steps.map(({ step }) => step),
     [1, 2, 1, 0, null],
   );
-  assert.deepEqual(await tab.evaluate("keys"), ["ArrowLeft"], "only the key that no step has used turns the page");
+  assert.deepEqual(await tab.evaluate("keys"), [], "no arrow key turns the page");
+});
+
+test("stepping ends on the end of the story, and a phone shows the caption with the picture", async (context) => {
+  const early = NARRATED.replace(/ +caption "A wakes up.*/, "");
+  const { figure, start } = await open(context, early, PHONE);
+  await start();
+  for (let count = 0; count < 4; count += 1) await figure.getByRole("button", { name: "Next step" }).tap();
+  const caption = await figure.locator("[data-shown]", { hasText: "remembers 34" }).boundingBox();
+  const picture = await figure.locator(".fl-figure").boundingBox();
+  assert.ok(picture.y >= 0 && caption.y + caption.height <= PHONE.viewport.height);
+
+  await figure.getByRole("button", { name: "Next step" }).tap();
+  await figure.locator('.fl-result > [data-impact="blocked"]').waitFor();
+  await figure.locator("[name=next-step][aria-disabled]").waitFor();
+  await figure.getByRole("button", { name: "Previous step" }).tap();
+  await showsStep(figure, "remembers 34");
+});
+
+const SENTENCES = ".fl-result > p, .fl-case-caption > p, .fl-case-text, .fl-do";
+
+test("on a slide, the deck's keys show one sentence at a time, and then reach the deck", async (context) => {
+  const slide = NARRATED.replace("editable", 'slide ask="Whose write stays?" style="height: 600px"');
+  const { tab, figure, start } = await open(context, slide, { viewport: { width: 1280, height: 720 } });
+  await start();
+  const sentences = ["Whose write", "A gets", "A stops", "B gets", "remembers", "A wakes up", "rejected"];
+  for (const [stage, words] of sentences.entries()) {
+    await figure.locator(SENTENCES, { hasText: words }).locator("visible=true").waitFor();
+    assert.equal(await figure.locator(SENTENCES).locator("visible=true").count(), 1, words);
+    assert.equal((await figure.locator(".fl-band:visible").count()) > 0, words === "rejected", words);
+    assert.deepEqual(await tab.evaluate("keys"), []);
+    await tab.keyboard.press(["PageDown", "ArrowRight", " "][stage % 3]);
+  }
+  assert.deepEqual(await tab.evaluate("keys"), ["PageDown"]);
+
+  const { height } = await figure.locator(".fl-card").boundingBox();
+  assert.ok(height > 540 && height <= 601, `the figure is ${height} pixels high`);
+  await tab.keyboard.press("ArrowLeft");
+  await figure.locator("[data-shown]", { hasText: "A wakes up" }).waitFor();
+});
+
+test("a slide without captions keeps its outcome for the second key, and a hidden slide takes none", async (context) => {
+  const slide = `<section hidden><fencelab-timeline slide loading="eager">${LATE}</fencelab-timeline></section>`;
+  const { tab, figure } = await open(context, `${slide}<script src="${SCRIPT}"></script>`);
+  await figure.locator("[name=next-step]").waitFor({ state: "attached" });
+  await tab.keyboard.press("ArrowRight");
+  assert.deepEqual(await tab.evaluate("keys"), ["ArrowRight"]);
+
+  await tab.evaluate('document.querySelector("section").hidden = false');
+  assert.equal(await figure.locator(".fl-value:visible, .fl-result > p:visible").count(), 0);
+  await figure.getByRole("button", { name: "Next step" }).click();
+  await showsOutcome(figure, "overwritten");
 });
 
 test("a script sets the step, also before the element is defined, and a moved element keeps it", async (context) => {

@@ -63,7 +63,8 @@ function infoOf(marked: HTMLElement): string | undefined {
   const kept = marked.dataset["fencelabFence"];
   if (kept !== undefined) return kept;
   const [, language, rest = ""] = /(?:^|\s)(?:language|highlight)-(\S+)(.*)/.exec(marked.className) ?? [];
-  if (language === undefined) return Object.keys(TAGS).some((name) => marked.matches(`.${name}`)) ? bareInfo(marked) : undefined;
+  if (language === undefined)
+    return Object.keys(TAGS).some((name) => marked.matches(`.${name}`)) ? bareInfo(marked) : undefined;
   // mdBook makes a class of each word. Other generators' further classes are their own.
   if (rest.includes("=")) return language + rest.replace(/ hljs\b/, "");
   const flags = language === "timeline" ? ["editable", "machines", "solution", "slide"] : [];

@@ -8,6 +8,7 @@ export function withPagesPictures(questions: Question[], quiz: HTMLElement): Que
   const pictures = [...quiz.querySelectorAll<HTMLImageElement>("img[data-picture]")];
   const addresses = new Map(pictures.map((picture) => [picture.dataset["picture"], picture.src]));
   const folder = quiz.dataset["folder"] ?? "";
-  const address = (path: string): string => addresses.get(path) ?? (/^(\/|[\w+.-]+:)/.test(path) ? path : folder + path);
+  const address = (path: string): string =>
+    addresses.get(path) ?? (/^(\/|[\w+.-]+:)/.test(path) ? path : folder + path);
   return JSON.parse(JSON.stringify(questions), (key, value) => (key === "picture" && value ? address(value) : value));
 }
