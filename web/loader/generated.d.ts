@@ -25,7 +25,8 @@ export type Choice = {
     /** What it says. */ text: string,
     /** What a reader is told who chose it. */ feedback: string,
     /** For a wrong option, the id of the belief that it states. */ belief: string | undefined,
-    /** The figure that follows it, as `PAGE/NAME`. */ figure: string | undefined, };
+    /** The figure that follows it, as `PAGE/NAME`. */ figure: string | undefined,
+    /** Whether it's left out of any shuffling, and follows the other options. */ keeps_place?: boolean, };
 
 /** Options to choose from. */
 export type Choose = {

@@ -174,8 +174,8 @@ fn link_bindings(feature: &str, module: &Module, profile: Profile) -> Outcome<Op
     let mut command = wasm_cargo("rustc", profile);
     command.args(["--lib", "--crate-type", "cdylib", "--package", "fencelab-bindings"]);
     command.args(["--no-default-features", "--features", feature]);
-    if profile == Profile::Dev && feature == "draw" {
-        // With its functions' names, this module is over the 8 MiB that Chromium compiles synchronously.
+    if profile == Profile::Dev && feature != MACHINES {
+        // With its functions' names, such a module is over the 8 MiB that Chromium compiles synchronously.
         command.args(["--", "-Cstrip=symbols"]);
         // wasm-bindgen reads this section.
         command.arg("-Clink-arg=--keep-section=target_features");

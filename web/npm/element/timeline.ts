@@ -249,9 +249,18 @@ export class Timeline extends Base implements Pick<FencelabTimeline, "text" | "s
   }
 
   readonly #showStill = (): void => {
-    if (this.#mayStart) return;
+    if (this.#failure || this.#card.querySelector(".fl-fig")) return;
     const parts = this.#module?.still_figure(this, this.#pasted.inside(this.#authorText), this.#isChinese, STILL_WIDTH);
-    if (parts) this.#card.replaceChildren(stillFigure(parts));
+    if (!parts) return;
+
+    const still = stillFigure(parts);
+    if (!this.#mayStart) {
+      this.#card.replaceChildren(still);
+      return;
+    }
+    // The figure has started, and Yew will draw it in a later task.
+    this.#card.append(still);
+    addEventListener("afterprint", () => still.remove(), { once: true });
   };
 
   readonly #start = (): void => {

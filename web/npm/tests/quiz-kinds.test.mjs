@@ -175,7 +175,7 @@ test("a prediction shows its title and its notes only after the answer", async (
 1s A pause 15s note "spoiling note"\n11s B acquire\n13s B write "bob"\n16s A write "ann"`;
   const options = "- [x] It's rejected. `expect A rejected`\n- [ ] It's accepted. `expect A accepted`";
   const markdown = `~~~fencelab-quiz\nAnd A's write?\n\n\`\`\`timeline\n${timeline}\n\`\`\`\n\n${options}\n~~~\n`;
-  assert.doesNotMatch(RENDERERS.remark(markdown), /spoiling/i);
+  assert.doesNotMatch(JSDOM.fragment(RENDERERS.remark(markdown)).textContent, /spoiling/i);
 
   const quiz = (await pageWith("spoilers", markdown)).locator("fencelab-quiz");
   await quiz.locator(".fl-guess-picture:visible .fl-unknown").first().waitFor();

@@ -1,20 +1,24 @@
 //! Reads a lesson: a folder with the prose in each language, and perhaps `lesson.toml` and timelines.
 
+mod file;
+
+pub use file::{Card, Source};
+
 use crate::{
     content::{
         attachment::{Attachment, Attachments, attach},
-        connections::{self, Connections, ConnectionsFile},
+        connections::{self, Connections},
         figure::{self, BlockFigure, Figure},
         files::{Root, name_of},
         folder::Folder,
         layout::{self, SELF_TEST},
         name::{is_name, twice},
         prose::{Directive, Heading, Prose},
-        questions::{self, ClaimFiles, PredictFile, QuizFile},
+        questions::{self, ClaimFiles, QuizFile},
         quiz_blocks::{self, WrittenIds},
         replaced::Successors,
         spot,
-        sql::{self, SqlFile, Statement},
+        sql::{self, Statement},
     },
     problem::{Problem, keep},
 };
@@ -24,8 +28,8 @@ use fencelab_lesson::{
     Words, bilingual,
     question::{Claim, Kind, Question, Quiz, interview::Interview},
 };
+use file::{Feedback, File};
 use pulldown_cmark::{Event, Tag};
-use serde::Deserialize;
 use std::{
     collections::{BTreeMap, BTreeSet},
     path::PathBuf,
@@ -280,100 +284,6 @@ impl Lesson {
 
 /// The folder of the front page.
 const FRONT: &str = "00-front";
-
-/// A card with something to remember.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Card {
-    pub id: String,
-    pub front: Words,
-    pub back: Words,
-}
-
-/// The source of a fact.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Source {
-    pub url: String,
-    pub name: String,
-}
-
-/// When a quiz gives its feedback, if not after each answer.
-#[derive(Deserialize, PartialEq)]
-#[serde(rename_all = "kebab-case")]
-enum Feedback {
-    End,
-}
-
-/// The contents of `lesson.toml`.
-#[derive(Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct File {
-    id: Option<String>,
-    title: Option<Words>,
-    description: Option<Words>,
-    #[serde(default)]
-    search: Words,
-    #[serde(default)]
-    minutes: u32,
-    feedback: Option<Feedback>,
-    follows: Option<String>,
-    #[serde(default)]
-    timelines: BTreeMap<String, String>,
-    #[serde(default)]
-    figures: BTreeMap<String, Figure>,
-    /// The `names` of all its figures.
-    #[serde(default)]
-    names: BTreeMap<String, Words>,
-    #[serde(default)]
-    predict: Vec<PredictFile>,
-    #[serde(default)]
-    quiz: Vec<QuizFile>,
-    #[serde(default)]
-    former_levels: Vec<String>,
-    #[serde(default)]
-    former_stars: Vec<String>,
-    #[serde(default)]
-    former_predictions: Vec<String>,
-    #[serde(default)]
-    former_sections: Vec<String>,
-    #[serde(default)]
-    belief_figures: BTreeMap<String, String>,
-    interview: Option<Interview<Words>>,
-    #[serde(default)]
-    cards: Vec<Card>,
-    #[serde(default)]
-    sql: Vec<SqlFile>,
-    #[serde(default)]
-    connections: BTreeMap<String, ConnectionsFile>,
-    #[serde(default)]
-    source: Vec<Source>,
-}
-
-/// The contents of `former.toml`: what a lesson no longer shows, and keeps for old links, embeds and attempts.
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-struct FormerFile {
-    former_levels: Vec<String>,
-    former_stars: Vec<String>,
-    former_predictions: Vec<String>,
-    former_sections: Vec<String>,
-    predict: Vec<PredictFile>,
-    quiz: Vec<QuizFile>,
-}
-
-impl File {
-    fn add_former(&mut self, former: FormerFile) {
-        self.former_levels.extend(former.former_levels);
-        self.former_stars.extend(former.former_stars);
-        self.former_predictions.extend(former.former_predictions);
-        self.former_sections.extend(former.former_sections);
-        self.predict.extend(former.predict);
-        for quiz in former.quiz {
-            quiz.add_to(&mut self.quiz);
-        }
-    }
-}
 
 /// Checks that a lesson's address can't be that of another page. The number is its place in the list, too.
 pub fn is_numbered(lesson: &Lesson) -> Result<(), Problem> {

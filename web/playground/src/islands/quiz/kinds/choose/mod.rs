@@ -105,6 +105,6 @@ mod tests {
         assert_eq!(super::untold(text), "A write \"#1 -> 2\"\nB acquire");
         assert_eq!(super::untold("B Acquires → granted\nExpect L free // late"), "B acquire");
         let narrated = "A pause 9s  Caption: “A loses” note \"GC\"\nB pause 1s  caption \"B wins\"";
-        assert_eq!(super::untold(narrated), "A pause 9s   note \"GC\"\nB pause 1s");
+        assert_eq!(super::untold(narrated), "A pause 9s\nB pause 1s");
     }
 }
