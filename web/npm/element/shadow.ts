@@ -25,8 +25,8 @@ export function fillRoot(root: ShadowRoot, page: HTMLElement, onColourChange: ()
   page.addEventListener("keydown", (event) => {
     if (!isElement(event.target)) return;
     // Only on a slide does a key that nothing has used go on to the next page.
-    const isUsed =
-      !page.hasAttribute("data-stage") || event.defaultPrevented || event.target.matches("input, [role=slider]");
+    const isOnSlide = page.hasAttribute("data-stage") || root.host.closest(".reveal") !== null;
+    const isUsed = !isOnSlide || event.defaultPrevented || event.target.matches("input, [role=slider]");
     // They also have shortcuts on letters and on the space bar.
     const isTyped = event.target.matches("textarea");
     if (isTyped || (isUsed && event.key.startsWith("Arrow"))) event.stopPropagation();

@@ -63,7 +63,11 @@ const visits = async (place, [name, ...args], page, use) => {
     while (server.exitCode === null && !(await fetch(home).catch(() => false))) await sleep(200);
     await tab.goto(home + page, { waitUntil: "networkidle" });
     await use(tab);
-    assert.deepEqual(errors, []);
+    // mdBook's highlighter warns of each language that it doesn't know.
+    assert.deepEqual(
+      errors.filter((error) => !/the language 'timeline'|no-highlight mode/.test(error)),
+      [],
+    );
     assert.deepEqual(
       requests.filter((address) => !address.startsWith(home)),
       [],
@@ -213,7 +217,7 @@ test("Astro", async () => {
 
 /** Builds a site whose page includes a quiz. `scripts` is the folder for the two scripts, and `out` that of the site. */
 const startsIn = async ({ files, scripts, build, out, page, index }) => {
-  const place = projectWith([VITE], { ...files, [`${scripts}/start.js`]: example("startCodeBlocks();") });
+  const place = projectWith([VITE], { [`${scripts}/start.js`]: example("startCodeBlocks();"), ...files });
   cpSync(join(place, "node_modules/fencelab/script/quiz.js"), join(place, scripts, "quiz.js"));
   cpSync(join(place, "node_modules/fencelab/fencelab_blocks.py"), join(place, "fencelab_blocks.py"));
   build(place);
@@ -259,9 +263,10 @@ test("Zensical", () =>
   startsIn({
     files: {
       ...MKDOCS_PAGES,
+      "docs/start.js": example("document$.subscribe"),
       "zensical.toml": `${example("# zensical.toml")}pymdownx.snippets = {}\npymdownx.superfences = {}`.replace(
         "[project]",
-        '[project]\nsite_name = "Notes"\ntheme.font = false',
+        '[project]\nsite_name = "Notes"\ntheme.font = false\ntheme.features = ["navigation.instant"]',
       ),
     },
     scripts: "docs",
@@ -337,5 +342,9 @@ test("reveal.js", async () => {
     await tab.keyboard.press("ArrowRight");
     assert.equal(await slide(), 2);
     await answers(tab, figure);
+    const quiz = await tab.locator("fencelab-quiz").boundingBox();
+    assert.ok(quiz.y >= 0 && quiz.y + quiz.height <= tab.viewportSize().height);
+    await tab.keyboard.press("ArrowLeft");
+    assert.equal(await slide(), 1);
   });
 });

@@ -279,7 +279,7 @@ fn an_authors_sentence_is_not_said_of_a_text_from_the_lab() {
 #[test]
 fn a_question_about_a_slider_is_not_asked_without_one() {
     let text = "ask \"How long?\"\nstore S\n0s A write \"a\"\n1s A pause 5s drag";
-    assert!(figure(text).task(Lang::En).contains("How long?"));
+    assert_eq!(figure(text).split_task(&figure(text).task(Lang::En)).1, "How long?");
 
     let setup = Rc::new(Setup { handle: Some(NOTHING), ..Setup::default() });
     assert!(!Figure::new(text, setup).task(Lang::En).contains("How long?"));

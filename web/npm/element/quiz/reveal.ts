@@ -34,8 +34,9 @@ function keptBlock({ lang = "", text }: { lang?: string; text: string }): string
 
 async function start(deck: Deck): Promise<void> {
   for (const element of await startCodeBlocks(deck.getRevealElement())) {
-    if (element.localName !== "fencelab-timeline") continue;
-    element.setAttribute("slide", "");
+    if (element.localName === "fencelab-timeline") element.setAttribute("slide", "");
+    // A quiz grows with its feedback, and a slide doesn't scroll.
+    else element.setAttribute("style", "overflow-y: auto; margin-block: 0");
     // With this class, reveal.js gives it the height that the rest of its slide leaves.
     if (element.matches("section > :only-of-type")) element.classList.add("r-stretch");
   }

@@ -5,11 +5,15 @@ use crate::words::{self, words};
 use fencelab::{printable::visible, say, timeline::Drag, wording::Lang};
 
 impl Figure {
-    /// Whether the author has asked a question, or said what to do.
+    /// Splits the [`task`](Self::task) into our own words, and the author's, which follow them.
     #[must_use]
-    pub fn has_authors_task(&self) -> bool {
-        let is_in_text = self.story.parsed.figure().ask.is_some();
-        is_in_text || !self.setup.ask.is_empty() || !self.setup.say.is_empty()
+    pub fn split_task<'a>(&self, task: &'a str) -> (&'a str, &'a str) {
+        if !self.setup.ask.is_empty() || !self.setup.say.is_empty() {
+            return ("", task);
+        }
+        let asked = visible(self.story.parsed.figure().ask.as_deref().unwrap_or_default());
+        let ours = task.strip_suffix(asked.trim()).unwrap_or(task);
+        task.split_at(ours.len())
     }
 
     /// What to do, and what to find out. Once a lesson or an attribute says either, we add no words of our own.

@@ -32,10 +32,15 @@ pub fn view(canvas: &Canvas) -> Shape {
 }
 
 fn square(canvas: &Canvas, number: u32, step: StepNumber) -> Option<Shape> {
-    let wanted = place(canvas, canvas.run.event(step.event)?)?;
+    let event = canvas.run.event(step.event)?;
+    let wanted = place(canvas, event)?;
     let last_x = canvas.layout.edge() - HALF;
     let places = SHIFTS.map(|shift| Area { x: (wanted.x + shift).min(last_x), ..wanted });
-    let free = places.into_iter().find(|area| canvas.word_room.blocker(area).is_none());
+    // A note may fill the room below a lock's lane. The number then stands beside the event's word.
+    let is_at_lock = matches!(lane(canvas, event), Lane::Lock(_));
+    let higher = places.map(|area| Area { y: area.y - 2.0 * HALF, ..area });
+    let mut choices = places.into_iter().chain(higher.into_iter().filter(|_| is_at_lock));
+    let free = choices.find(|area| canvas.word_room.blocker(area).is_none());
     let area = free.unwrap_or(places[0]);
 
     let spaced = Area { across: HALF + 2.0, ..area };

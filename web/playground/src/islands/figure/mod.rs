@@ -98,7 +98,8 @@ struct Introduction {
 /// that too.
 fn introduction(view: &FigureContext, task: &str) -> Introduction {
     let setup = &view.props.setup;
-    let task = html! { <p class="fl-do" data-authors={view.figure.has_authors_task().then_some("")}>{ task }</p> };
+    let (ours, authors) = view.figure.split_task(task);
+    let task = html! { <p class="fl-do"><span class="fl-ours">{ ours }</span>{ authors }</p> };
     if steps::has_steps(view) {
         Introduction { above: Some(steps::list(view)), below: Some(steps::caption(view, task)) }
     } else if setup.is_standalone || setup.hides_outcome {
