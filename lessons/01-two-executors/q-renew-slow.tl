@@ -5,7 +5,7 @@ store S  accepts any
 5s   A renew
 9s   A renew
 12s  B acquire
-14s  A write "A"
+13s  A write "A"
 15s  A release
 16s  B acquire
 17s  B check then write "B"
