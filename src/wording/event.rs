@@ -201,7 +201,7 @@ pub fn event(event: &Event, cast: &Cast, lang: Lang) -> String {
         EventKind::BeliefEnded { lock, .. } => {
             let lock = cast.lock(lock);
             say!(lang,
-                zh: "{client}按自己的时钟判断{lock}的租约已到期。",
+                zh: "按{client}自己的时钟，{lock}的租约已到期。",
                 en: "By {client}'s own clock, its lease on {lock} has expired.")
         }
         EventKind::InitialRow { store, row, value } => {

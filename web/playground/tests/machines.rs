@@ -319,3 +319,9 @@ async fn the_labs_machines_follow_the_playhead_and_a_program_has_no_taps() {
     lab.shows(".fl-machine-lock", "free");
     assert_eq!(lab.count(".fl-machines button"), 0);
 }
+
+#[wasm_bindgen_test]
+async fn a_long_name_stands_alone_in_the_locks_box() {
+    let block = block(&format!("{SCENE}0s Backup acquire\n"), Vec::new(), Lang::En).await;
+    block.shows(".fl-machine-lock", "Lock serviceBackupexpires in");
+}

@@ -1,7 +1,11 @@
 // A plugin for reveal.js: starts the blocks of its Markdown, and gives each figure the attribute `slide`.
 
+import { zoomToFit } from "../../../loader/page/slide";
 import { make } from "../dom";
 import { startCodeBlocks } from "./code-blocks";
+
+const MOST_ZOOM = 1.4;
+const LEAST_ZOOM = 0.6;
 
 // What we use of https://revealjs.com/api/.
 interface Deck {
@@ -35,10 +39,24 @@ function keptBlock({ lang = "", text }: { lang?: string; text: string }): string
 async function start(deck: Deck): Promise<void> {
   for (const element of await startCodeBlocks(deck.getRevealElement())) {
     if (element.localName === "fencelab-timeline") element.setAttribute("slide", "");
-    // A quiz grows with its feedback, and a slide doesn't scroll.
-    else element.setAttribute("style", "overflow-y: auto; margin-block: 0");
+    if (!element.matches("section > :only-of-type")) continue;
     // With this class, reveal.js gives it the height that the rest of its slide leaves.
-    if (element.matches("section > :only-of-type")) element.classList.add("r-stretch");
+    element.classList.add("r-stretch");
+    if (element.localName === "fencelab-quiz") keepOnSlide(element);
   }
   deck.layout();
+}
+
+// A quiz grows with its feedback, and a presenter's remote control can't scroll. So the quiz shrinks, and scrolls only if
+// it would get too small.
+function keepOnSlide(quiz: Element): void {
+  const page = quiz.shadowRoot?.querySelector<HTMLElement>(".fl-page");
+  if (!page) return;
+  quiz.setAttribute("style", "overflow-y: auto; margin-block: 0");
+  page.style.zoom = "var(--zoom, 1)";
+
+  const fits = (): boolean => quiz.scrollHeight <= quiz.clientHeight;
+  const sizes = new ResizeObserver(() => requestAnimationFrame(() => zoomToFit(page, MOST_ZOOM, LEAST_ZOOM, fits)));
+  sizes.observe(quiz);
+  sizes.observe(page);
 }

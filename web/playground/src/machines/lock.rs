@@ -9,10 +9,14 @@ use fencelab::{
     token::{Token, TokenSource},
 };
 use fencelab_diagram::{
+    layout::text_width,
     paint::colour_in,
     story::{Lane, token_text, without_article},
 };
 use yew::prelude::*;
+
+/// A longer name stands alone in the lock's box. A second line there would move the buttons under the reader's finger.
+const SHORT_NAME_EMS: f64 = 2.0;
 
 pub(super) fn boxes<'a>(
     view: &'a MachinesContext,
@@ -50,10 +54,11 @@ fn service(view: &MachinesContext, lock: LockId) -> Html {
     let cast = view.story.cast();
     let title = title(view, lock);
     let grant = view.taps.moment().grant(lock);
+    let holder = grant.map(|grant| view.worker_name(grant.holder)).unwrap_or_default();
+    let is_long = text_width(&holder, 1.0) > SHORT_NAME_EMS;
     let (state, detail) = match grant {
-        Some(grant) => {
-            (words::held_by(&view.worker_name(grant.holder), lang), time_left(view, grant))
-        }
+        Some(grant) if is_long => (holder, time_left(view, grant)),
+        Some(grant) => (words::held_by(&holder, lang), time_left(view, grant)),
         None => (words(lang).free.to_owned(), why_free(view, lock)),
     };
     let colour = grant.map(|grant| colour_in(cast, grant.holder).to_string());
@@ -61,7 +66,7 @@ fn service(view: &MachinesContext, lock: LockId) -> Html {
     html! {
         <div class="fl-machine fl-machine-lock" role="group" aria-label={title.clone()} data-changed={view.changed(Place::Lock(lock))}>
             <small aria-hidden="true">{ title }</small>
-            <b data-colour={colour.clone()}>{ state }</b>
+            <b data-colour={colour.clone()} data-long={is_long.then_some("")}>{ state }</b>
             <svg data-colour={colour} aria-hidden="true"><rect width={format!("{percent}%")} height="100%" /></svg>
             <small>{ detail }</small>
             { sheet::opener(view, Place::Lock(lock)) }
