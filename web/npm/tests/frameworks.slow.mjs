@@ -339,6 +339,8 @@ test("reveal.js", async () => {
       assert.equal(await slide(), expected);
     }
     await shortenPause(figure);
+    // The slider gives the keys back to the deck just after the click.
+    await figure.locator(":focus").waitFor({ state: "detached" });
     await tab.keyboard.press("ArrowRight");
     assert.equal(await slide(), 2);
     await answers(tab, figure);
