@@ -1,21 +1,70 @@
-// What the class's slides and an element on somebody else's slide have in common: their keys, and their size.
+// A figure on a slide, in our class or in somebody else's deck: its stages, its keys and its size.
 
 // A presenter's remote control sends these, wherever the focus is. The arrows up and down scroll, as everywhere.
 export const PAGE_KEYS = ["PageDown", "PageUp"];
 
+// Where all keys are for typing.
+const TYPED = "textarea, select, [contenteditable], input:not([type='radio'], [type='checkbox'])";
+const LAB = "[data-part=lab]";
+
 // The other keys that go on or back, each with the controls in which it does something of its own.
-export const OTHER_KEYS: Record<string, string> = {
-  ArrowRight: "textarea, select, input",
-  ArrowLeft: "textarea, select, input",
-  " ": "textarea, select, input, button, summary",
+const OTHER_KEYS: Record<string, string> = {
+  ArrowRight: `${TYPED}, ${LAB}, input, [role=slider]`,
+  ArrowLeft: `${TYPED}, ${LAB}, input, [role=slider]`,
+  " ": `${TYPED}, ${LAB}, input, button, summary`,
 };
 
-// Where all keys are for typing.
-export const TYPED = "textarea, select, [contenteditable], input:not([type='radio'], [type='checkbox'])";
+// `place` counts the steps or the quotes from 0.
+export type Stage = { kind: "question" | "outcome" | "answer" } | { kind: "step" | "quote"; place: number };
 
-// 1 for a key that goes on, and -1 for one that goes back.
-export function direction({ key, shiftKey }: KeyboardEvent): number {
-  return ["PageUp", "ArrowLeft"].includes(key) === shiftKey ? 1 : -1;
+// The question, each step, the outcome, and whatever a slide has after that.
+export class Stages {
+  readonly #all: Stage[];
+  readonly #draw: (stage: Stage) => void;
+  readonly outcome: number;
+  // Setting this draws nothing. It's for a figure that has gone to a stage by itself.
+  at = 0;
+
+  constructor(stepCount: number, later: Stage[], draw: (stage: Stage) => void) {
+    const steps = Array.from({ length: stepCount }, (_, place): Stage => ({ kind: "step", place }));
+    this.#all = [{ kind: "question" }, ...steps, { kind: "outcome" }, ...later];
+    this.#draw = draw;
+    this.outcome = stepCount + 1;
+  }
+
+  get kind(): Stage["kind"] {
+    return this.#all[this.at]?.kind ?? "outcome";
+  }
+
+  // Returns whether there is such a stage.
+  show(at: number): boolean {
+    const stage = this.#all[at];
+    if (!stage) return false;
+    this.at = at;
+    this.#draw(stage);
+    return true;
+  }
+
+  // Goes one stage on, or back. Returns whether there was one.
+  move(by: number): boolean {
+    return this.show(this.at + by);
+  }
+}
+
+// 1 for a key that goes on, -1 for one that goes back, and 0 for a key that the slides leave alone.
+export function direction(event: KeyboardEvent): number {
+  const controls = PAGE_KEYS.includes(event.key) ? TYPED : OTHER_KEYS[event.key];
+  if (controls === undefined || event.ctrlKey || event.metaKey || event.altKey) return 0;
+  const [target] = event.composedPath() as Partial<Element>[];
+  if (target?.closest?.(controls)) return 0;
+  return ["PageUp", "ArrowLeft"].includes(event.key) === event.shiftKey ? 1 : -1;
+}
+
+// After a click on a choice, a button or a slider, the arrows and the space bar still go on.
+export function leaveKeysToSlides({ currentTarget: area, detail }: MouseEvent): void {
+  // A key's click has no `detail`.
+  if (detail === 0) return;
+  setTimeout(() => (area as Element).querySelector<HTMLElement>(`:focus:not(${TYPED}, ${LAB} *)`)?.blur());
 }
 
 // Gives an element the largest `--zoom` at which it fits. Returns whether any does.

@@ -1,8 +1,8 @@
 // The slides of a class: keys and links lead from one to the next.
 
 import type { Tools } from "../page/notes";
-import { direction, OTHER_KEYS, PAGE_KEYS, TYPED, zoomToFit } from "../page/slide";
-import { SlideStages } from "./slide-stages";
+import { direction, leaveKeysToSlides, PAGE_KEYS, zoomToFit } from "../page/slide";
+import { SlideFigure } from "./slide-figure";
 
 // Figures need this much room, in CSS pixels. In a smaller window, slides are read like any page.
 // On a projector that's 1280 pixels wide, their labels of 12 pixels become 20.
@@ -23,7 +23,7 @@ export function open(slides: HTMLElement, tools: Tools): void {
   const all = [...slides.querySelectorAll<HTMLElement>(":scope > section")];
   const stages = all.map((slide) => {
     const figure = slide.querySelector(":scope > .printed")?.previousElementSibling;
-    return figure instanceof HTMLElement ? new SlideStages(slide, figure, tools) : undefined;
+    return figure instanceof HTMLElement ? new SlideFigure(slide, figure, tools).stages : undefined;
   });
   // The slide that somebody is at or, if that's out of view, the one in the middle of the window.
   const here = (): number => {
@@ -56,7 +56,9 @@ export function open(slides: HTMLElement, tools: Tools): void {
     at = to;
     tools.scrollTo(next);
   };
-  const turn = (event: KeyboardEvent, steps: number): void => {
+  const turn = (event: KeyboardEvent): void => {
+    const steps = direction(event);
+    if (steps === 0) return;
     event.preventDefault();
     event.stopPropagation();
     if (stages[at]?.move(steps)) return;
@@ -67,26 +69,9 @@ export function open(slides: HTMLElement, tools: Tools): void {
     if (PAGE_KEYS.includes(event.key) && left > 8) scrollBy(0, steps * Math.min(left, innerHeight * 0.8));
     else go(at + steps);
   };
-  const isFor = (event: KeyboardEvent, own: string): boolean =>
-    !(event.ctrlKey || event.metaKey || event.altKey || (event.target instanceof Element && event.target.closest(own)));
-  // After a click on a choice, a button or a slider, the arrows and the space bar still belong to the slides.
-  let hasClicked = false;
-  addEventListener("pointerdown", ({ target }) => {
-    hasClicked = target instanceof Element && !target.closest("fencelab-timeline[data-part=lab]");
-  }, true);
   // Before a handle of a figure gets them.
-  const early = (event: KeyboardEvent): void => {
-    if (event.key === "Tab") hasClicked = false;
-    const isOurs = PAGE_KEYS.includes(event.key) || (hasClicked && event.key in OTHER_KEYS);
-    if (isOurs && isFor(event, TYPED)) turn(event, direction(event));
-  };
-  addEventListener("keydown", early, true);
-  addEventListener("keydown", (event) => {
-    const own = OTHER_KEYS[event.key];
-    // What a figure does with a key, it has done by now.
-    if (own === undefined || event.defaultPrevented || !isFor(event, own)) return;
-    turn(event, direction(event));
-  });
+  addEventListener("keydown", turn, true);
+  slides.addEventListener("click", leaveKeysToSlides);
   for (const [place, slide] of all.entries()) {
     slide.querySelector("a.next")?.addEventListener("click", (event) => {
       // In a frame, the browser would scroll the page around it, too.

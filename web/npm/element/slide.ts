@@ -2,8 +2,7 @@
 // through the steps, and reach the deck only after the last one.
 
 import type { FencelabStep } from "fencelab/element";
-import { direction, OTHER_KEYS, PAGE_KEYS, TYPED, zoomToFit } from "../../loader/page/slide";
-import { isElement } from "./content";
+import { direction, leaveKeysToSlides, type Stage, Stages, zoomToFit } from "../../loader/page/slide";
 import { make } from "./dom";
 
 // A figure needs this width, in CSS pixels.
@@ -30,10 +29,9 @@ export class Slide {
   readonly #arrows = make("div", "fl-foot fl-slide-arrows", make("span", "fl-case-arrows", this.#back, this.#next));
   readonly #sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#fit()));
   readonly #listening = new AbortController();
-  // The number of steps, once the figure has reported it.
-  #count: number | undefined;
-  // 0 is the question, then come the steps, and last the outcome.
-  #stage = 0;
+  // Known once the figure has reported its steps.
+  #stages: Stages | undefined;
+  #hasSteps = false;
 
   constructor(host: HTMLElement, card: HTMLElement, figure: SlideFigure) {
     this.#host = host;
@@ -42,8 +40,8 @@ export class Slide {
 
     const { signal } = this.#listening;
     addEventListener("keydown", this.#useKey, { capture: true, signal });
-    addEventListener("beforeprint", () => this.#show((this.#count ?? 0) + 1), { signal });
-    card.addEventListener("click", this.#leaveKeysToDeck, { signal });
+    addEventListener("beforeprint", () => this.#stages?.show(this.#stages.outcome), { signal });
+    card.addEventListener("click", leaveKeysToSlides, { signal });
     this.#sizes.observe(host);
     this.#sizes.observe(card);
     this.#mark();
@@ -59,9 +57,10 @@ export class Slide {
 
   // A figure without captions has two stages: the story without its outcome, and with it.
   follow({ step, count }: FencelabStep, isChinese: boolean): void {
-    this.#count = count;
-    if (count > 0) this.#stage = step ?? count + 1;
-    else this.#stage = Math.min(this.#stage, 1);
+    const stages = new Stages(count, [], (stage) => this.#draw(stage));
+    this.#hasSteps = count > 0;
+    stages.at = this.#hasSteps ? (step ?? stages.outcome) : Math.min(this.#stages?.at ?? 0, stages.outcome);
+    this.#stages = stages;
 
     const [back = "", next = ""] = LABELS[isChinese ? "zh" : "en"];
     this.#back.setAttribute("aria-label", back);
@@ -70,52 +69,33 @@ export class Slide {
     this.#mark();
   }
 
-  #has(stage: number): boolean {
-    return this.#count !== undefined && stage >= 0 && stage <= this.#count + 1;
-  }
-
-  #show(stage: number): void {
-    if (this.#count === undefined || !this.#has(stage)) return;
-    this.#stage = stage;
-    if (this.#count > 0) this.#figure.showStep(stage > this.#count ? null : stage);
+  #draw(stage: Stage): void {
+    const step = stage.kind === "step" ? stage.place + 1 : 0;
+    if (this.#hasSteps) this.#figure.showStep(stage.kind === "outcome" ? null : step);
     this.#mark();
   }
 
   #mark(): void {
-    const isOver = this.#stage > (this.#count ?? 0);
-    const beforeOutcome = this.#stage === 0 ? "question" : "step";
-    this.#card.dataset["stage"] = isOver ? "outcome" : beforeOutcome;
-    if (this.#count !== undefined) this.#figure.hideOutcome(this.#count === 0 && !isOver);
-    this.#back.ariaDisabled = this.#stage === 0 ? "true" : null;
-    this.#next.ariaDisabled = isOver ? "true" : null;
+    const kind = this.#stages?.kind ?? "question";
+    this.#card.dataset["stage"] = kind;
+    if (this.#stages) this.#figure.hideOutcome(!this.#hasSteps && kind !== "outcome");
+    this.#back.ariaDisabled = kind === "question" ? "true" : null;
+    this.#next.ariaDisabled = kind === "outcome" ? "true" : null;
   }
 
   #arrow(name: string, by: number): HTMLElement {
     const button = make("button");
     button.setAttribute("type", "button");
     button.setAttribute("name", name);
-    button.addEventListener("click", () => this.#show(this.#stage + by));
+    button.addEventListener("click", () => this.#stages?.move(by));
     return button;
   }
 
   readonly #useKey = (event: KeyboardEvent): void => {
-    const controls = PAGE_KEYS.includes(event.key) ? TYPED : OTHER_KEYS[event.key];
-    if (controls === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-    const [target = null] = event.composedPath();
-    const isSliding = event.key.startsWith("Arrow") && isElement(target) && target.closest("[role=slider]");
-    if (isSliding || (isElement(target) && target.closest(`${controls}, ${TYPED}`))) return;
-
-    const stage = this.#stage + direction(event);
-    if (!this.#has(stage) || !this.#isShown()) return;
+    const by = direction(event);
+    if (by === 0 || !this.#isShown() || !this.#stages?.move(by)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    this.#show(stage);
-  };
-
-  // After a click on a rule or the slider, the arrows and the space bar still go on. A key's click has no `detail`.
-  readonly #leaveKeysToDeck = ({ detail }: MouseEvent): void => {
-    if (detail === 0) return;
-    setTimeout(() => this.#card.querySelector<HTMLElement>(":focus:not(textarea)")?.blur());
   };
 
   #isShown(): boolean {

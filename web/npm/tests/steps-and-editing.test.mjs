@@ -124,6 +124,8 @@ test("a slide without captions keeps its outcome for the second key, and a hidde
 
   await tab.evaluate('document.querySelector("section").hidden = false');
   assert.equal(await figure.locator(".fl-value:visible, .fl-result > p:visible").count(), 0);
+  assert.match(await figure.locator(".fl-do").textContent(), /^Drag /);
+  assert.doesNotMatch(await figure.locator(".fl-do").innerText(), /Drag/, "there's no slider yet");
   await figure.getByRole("button", { name: "Next step" }).click();
   await showsOutcome(figure, "overwritten");
 });

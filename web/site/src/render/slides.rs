@@ -25,7 +25,7 @@ struct Slide {
     number: usize,
     title: String,
     content: Vec<Html>,
-    /// A slide has at most one figure, which `web/loader/teach/slide-stages.ts` reveals bit by bit.
+    /// A slide has at most one figure, which `web/loader/teach/slide-figure.ts` reveals bit by bit.
     has_figure: bool,
 }
 

@@ -3,26 +3,26 @@
 
 import type { Island } from "../islands/island";
 import type { Lang, Tools } from "../page/notes";
+import { type Stage, Stages } from "../page/slide";
 
 const WORDS: Record<Lang, { show: string; controls: string }> = {
   zh: { show: "揭晓结果 →", controls: "更多操作" },
   en: { show: "Show what happens →", controls: "Controls" },
 };
 
-type Stage =
-  { kind: "question" | "outcome" | "answer" } | { kind: "step"; place: number } | { kind: "quote"; quote: Element };
-
 // Keys that use a figure's slider. The others move the focus or turn the page, and give nothing away.
 const SLIDER_KEYS = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End"];
 
-export class SlideStages {
+// The quotes below the figure.
+const LATER_QUOTES = ".printed ~ .quote";
+
+export class SlideFigure {
+  readonly stages: Stages;
   readonly #slide: HTMLElement;
   // A guess, a timeline or a figure of connections.
   readonly #figure: HTMLElement;
-  readonly #stages: Stage[];
   readonly #controls: HTMLElement;
   readonly #nextLabels: { question: string; later: string };
-  #at = 0;
   // Islands take a moment to start, and a key that's pressed meanwhile mustn't overtake the one before.
   #drawn = Promise.resolve();
 
@@ -30,26 +30,17 @@ export class SlideStages {
     const words = WORDS[tools.langOf(slide)];
     this.#slide = slide;
     this.#figure = figure;
-    this.#stages = stagesOf(slide, figure);
+    const stepCount = slide.querySelectorAll(".printed .fl-case-text").length;
+    this.stages = new Stages(stepCount, laterStages(slide, figure), (stage) => this.#show(stage));
     this.#nextLabels = { question: words.show, later: slide.querySelector(".next")?.textContent ?? "" };
     this.#controls = tools.button(words.controls, () => this.#showControls(!("controls" in slide.dataset)));
     slide.querySelector(".slide-buttons")?.prepend(this.#controls);
 
     this.#followTeacher();
-    this.#show(0);
+    this.stages.show(0);
   }
 
-  // Goes one stage on, or back. Returns whether there was one.
-  move(by: number): boolean {
-    if (!this.#stages[this.#at + by]) return false;
-    this.#show(this.#at + by);
-    return true;
-  }
-
-  #show(at: number): void {
-    const stage = this.#stages[at];
-    if (!stage) return;
-    this.#at = at;
+  #show(stage: Stage): void {
     this.#showControls(false);
     if (stage.kind === "question") this.#mark(stage);
     this.#drawn = this.#drawn.then(async () => {
@@ -98,9 +89,9 @@ export class SlideStages {
     this.#slide
       .querySelector(".next")
       ?.replaceChildren(isQuestion ? this.#nextLabels.question : this.#nextLabels.later);
+    const shown = stage.kind === "quote" ? this.#slide.querySelectorAll(LATER_QUOTES)[stage.place] : undefined;
     for (const quote of this.#slide.querySelectorAll(":scope > .quote")) {
-      const isAbove = !quote.matches(".printed ~ *");
-      quote.classList.toggle("shown", stage.kind === "quote" ? quote === stage.quote : isQuestion && isAbove);
+      quote.classList.toggle("shown", quote === shown || (isQuestion && !quote.matches(LATER_QUOTES)));
     }
   }
 
@@ -123,8 +114,8 @@ export class SlideStages {
     this.#figure.addEventListener(
       "click",
       (event) => {
-        if (isOn(event, "[name=again]")) this.#show(0);
-        else if (isOn(event, "[type=submit]")) this.#show(1);
+        if (isOn(event, "[name=again]")) this.stages.show(0);
+        else if (isOn(event, "[type=submit]")) this.stages.show(1);
         else if (isOn(event, "fencelab-connections :is(button, input)")) setTimeout(() => this.#followSchedule());
         else if (isOn(event, "button")) this.#skipToOutcome();
       },
@@ -139,21 +130,18 @@ export class SlideStages {
       this.#skipToOutcome();
       return;
     }
-    this.#at = 0;
+    this.stages.at = 0;
     this.#mark({ kind: result?.textContent ? "outcome" : "question" });
   }
 
   #skipToOutcome(): void {
-    this.#at = this.#stages.findIndex(({ kind }) => kind === "outcome");
+    this.stages.at = this.stages.outcome;
     this.#mark({ kind: "outcome" });
   }
 }
 
-function stagesOf(slide: HTMLElement, figure: HTMLElement): Stage[] {
-  const stages: Stage[] = [{ kind: "question" }];
-  for (const place of slide.querySelectorAll(".printed .fl-case-text").keys()) stages.push({ kind: "step", place });
-  stages.push({ kind: "outcome" });
-  if (figure.matches(".predict")) stages.push({ kind: "answer" });
-  for (const quote of slide.querySelectorAll(".printed ~ .quote")) stages.push({ kind: "quote", quote });
+function laterStages(slide: HTMLElement, figure: HTMLElement): Stage[] {
+  const stages: Stage[] = figure.matches(".predict") ? [{ kind: "answer" }] : [];
+  for (const place of slide.querySelectorAll(LATER_QUOTES).keys()) stages.push({ kind: "quote", place });
   return stages;
 }
