@@ -16,7 +16,7 @@ mod task;
 
 pub use band::Band;
 pub use element::{Mistake, TextMistake, element_setup, element_warnings, text_mistakes};
-pub use figure::{Act, Figure, steps};
+pub use figure::{Act, Figure, TaskLine, steps};
 pub use gesture::Gesture;
 pub use options::{FigureOptions, missing_name};
 pub use pick::{first_selection, pick_slider};

@@ -34,20 +34,17 @@ impl Poster {
     /// The poster of a valid timeline, with a picture that is `width` pixels wide.
     #[must_use]
     pub fn new(text: &str, setup: Setup, lang: Lang, width: u32) -> Self {
-        let setup = Rc::new(setup);
-        let figure = Figure::new(text, Rc::clone(&setup));
+        let figure = Figure::new(text, Rc::new(setup));
         let mut other_outcomes = Vec::new();
         for band in figure.slider.bands(&figure.story, figure.end) {
             other_outcomes.push(split(&band.sentence(&figure.story, lang)));
         }
         let (task, said) = (figure.task(lang), figure.story.parsed.figure());
-        let is_from_attributes = !setup.say.is_empty() || !setup.ask.is_empty();
-        let asked = said.ask.as_deref().map(visible);
         let (_, buttons) = figure.buttons(lang);
         Self {
             title: said.title.as_deref().map(visible),
-            authors_task: if is_from_attributes { Some(task.clone()) } else { asked },
-            task,
+            task: task.text(),
+            authors_task: Some(task.authors).filter(|words| !words.is_empty()),
             captions: figure.setup.step_texts.clone(),
             outcome: split(&figure.sentence(lang)),
             other_outcomes,

@@ -7,6 +7,7 @@ use crate::{
     svg::{Poster, Theme, markup, stand_alone},
 };
 use fencelab::{sim::EventKind, time::Ms, wording::Lang};
+use roxmltree::{Document, Node};
 use std::{assert_matches, rc::Rc};
 
 const LATE: &str = "lock L\nstore S\n0s A acquire  caption \"gets\"\n1s A pause 15s  caption \"stops\"\n\
@@ -77,5 +78,36 @@ fn an_expect_line_gives_the_arrival_of_a_delayed_write_its_caption() {
         assert_eq!(story.captions.texts, ["sent", "arrives"]);
         let arrival = story.run.event(story.captions.events[1]).expect("it happens");
         assert_eq!(arrival.at.to_string(), "22s");
+    }
+}
+
+/// The left, top, right and bottom edge of each box within the elements of this class.
+fn boxes(svg: &Document, class: &str) -> Vec<[f64; 4]> {
+    let has_class = |node: &Node| node.attribute("class").is_some_and(|all| all.contains(class));
+    let rects = svg.descendants().filter(has_class).flat_map(|group| group.descendants());
+    let edges = |rect: Node| {
+        let number = |name| rect.attribute(name).and_then(|value| value.parse::<f64>().ok());
+        let [x, y, width, height] =
+            ["x", "y", "width", "height"].map(|name| number(name).expect("it's a number"));
+        [x, y, x + width, y + height]
+    };
+    rects.filter(|node| node.has_tag_name("rect")).map(edges).collect()
+}
+
+#[test]
+fn a_step_number_keeps_clear_of_a_note() {
+    let text =
+        LATE.replace("pause 15s", "pause 15s  note \"stop-the-world GC pause, for a long time\"");
+    for width in (360..=960).step_by(40) {
+        let svg = markup(&drawing(&text, Lang::En, width, false));
+        let svg = Document::parse(&svg).expect("it's well-formed");
+        let (numbers, notes) = (boxes(&svg, "fl-case-numbers"), boxes(&svg, "fl-svg-note"));
+        assert_eq!((numbers.len(), notes.len()), (5, 1));
+
+        let [note_left, note_top, note_right, note_bottom] = notes[0];
+        for [left, top, right, bottom] in numbers {
+            let is_beside = right <= note_left || left >= note_right;
+            assert!(is_beside || bottom <= note_top || top >= note_bottom, "at {width} pixels");
+        }
     }
 }

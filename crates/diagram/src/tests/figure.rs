@@ -279,10 +279,12 @@ fn an_authors_sentence_is_not_said_of_a_text_from_the_lab() {
 #[test]
 fn a_question_about_a_slider_is_not_asked_without_one() {
     let text = "ask \"How long?\"\nstore S\n0s A write \"a\"\n1s A pause 5s drag";
-    assert_eq!(figure(text).split_task(&figure(text).task(Lang::En)).1, "How long?");
+    let task = figure(text).task(Lang::En);
+    assert_eq!(task.authors, "How long?");
+    assert!(task.ours.starts_with("Drag ") && task.text().ends_with(". How long?"));
 
     let setup = Rc::new(Setup { handle: Some(NOTHING), ..Setup::default() });
-    assert!(!Figure::new(text, setup).task(Lang::En).contains("How long?"));
+    assert!(!Figure::new(text, setup).task(Lang::En).text().contains("How long?"));
 }
 
 #[test]
@@ -301,7 +303,7 @@ fn a_shared_run_is_recognised_by_each_comment_that_the_lab_has_written() {
 fn an_edited_story_says_so_and_no_slider_starts_a_job_before_its_request() {
     let text = "lock L lease 30s\n0s A acquire\n0s A work 20s\n8s B acquire\n8s B work 20s\n";
     let retold = Rc::new(Figure::new(FIRST, Rc::default()).retold(text));
-    assert!(retold.task(Lang::En).starts_with("You've edited"));
+    assert!(retold.task(Lang::En).ours.starts_with("You've edited"));
 
     let dragged = after(retold.clone(), &[Act::Grip(Gesture::Set(Ms(7_000)))]);
     assert!(dragged.story.run.starts[2] <= dragged.story.run.starts[3], "{}", dragged.text());

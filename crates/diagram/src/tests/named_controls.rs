@@ -99,7 +99,7 @@ fn the_outcome_is_said_to_stay_the_same_only_where_it_does() {
 #[test]
 fn a_hidden_outcome_is_not_said_to_stay_the_same() {
     let setup = Rc::new(Setup { hides_outcome: true, ..Setup::default() });
-    assert!(!Figure::new(IDLE_PAUSE, setup).task(Lang::En).contains("same"));
+    assert!(!Figure::new(IDLE_PAUSE, setup).task(Lang::En).text().contains("same"));
 }
 
 #[test]

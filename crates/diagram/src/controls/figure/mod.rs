@@ -4,6 +4,8 @@ mod buttons;
 pub mod steps;
 mod task;
 
+pub use task::TaskLine;
+
 use super::{Gesture, Setting, Setup, Slider, Switch, pick_slider, setup, switch::switch};
 use crate::{
     story::{HandleId, Narration, Playback, Revealed, Story, names_with_articles},

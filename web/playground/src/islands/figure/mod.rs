@@ -25,7 +25,7 @@ use crate::{
     },
 };
 use fencelab::printable::visible;
-use fencelab_diagram::controls::{Act, Figure, steps::is_narrated};
+use fencelab_diagram::controls::{Act, Figure, TaskLine, steps::is_narrated};
 use state::{Action, State};
 use yew::prelude::*;
 
@@ -53,7 +53,7 @@ pub fn FigureIsland(props: &FigureProps) -> Html {
     let has_mistakes = !view.figure.story.parsed.is_readable();
     translatable(html! {
         <div class={classes(&view)} role="group" ref={root.clone()} lang={props.lang.as_tag()}
-            aria-label={task} data-mistakes={has_mistakes.then_some("")}>
+            aria-label={task.text()} data-mistakes={has_mistakes.then_some("")}>
             if let Some(title) = &view.figure.story.parsed.figure().title {
                 <p class="fl-fig-title">{ visible(title) }</p>
             }
@@ -96,9 +96,9 @@ struct Introduction {
 
 /// The task stands with its controls. In a blog, or in place of a hidden outcome, it introduces the picture. Steps do
 /// that too.
-fn introduction(view: &FigureContext, task: &str) -> Introduction {
+fn introduction(view: &FigureContext, task: &TaskLine) -> Introduction {
     let setup = &view.props.setup;
-    let (ours, authors) = view.figure.split_task(task);
+    let TaskLine { ours, authors } = task;
     let task = html! { <p class="fl-do"><span class="fl-ours">{ ours }</span>{ authors }</p> };
     if steps::has_steps(view) {
         Introduction { above: Some(steps::list(view)), below: Some(steps::caption(view, task)) }
