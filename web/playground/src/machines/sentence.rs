@@ -38,7 +38,7 @@ pub(super) fn view(view: &MachinesContext) -> Html {
     let live = if props.is_playing { "off" } else { "polite" };
     html! {
         <p class="fl-machine-sentence" aria-live={live} aria-atomic="true" data-impact={impact.as_text()}
-            data-long={is_long.then_some("")}>
+            data-long={is_long.then_some("")} data-new={is_new(view).then_some("")}>
             <span class="fl-said">{ time }</span>
             <span>{ in_phrases(&sentence) }</span>
         </p>
@@ -47,8 +47,11 @@ pub(super) fn view(view: &MachinesContext) -> Html {
 
 fn without_event(view: &MachinesContext) -> &'static str {
     let words = words(view.props.lang);
-    let is_new = view.story.timeline().lines.is_empty() && view.now == Ms::ZERO;
-    if is_new { words.nothing_yet } else { words.time_passes }
+    if is_new(view) { words.nothing_yet } else { words.time_passes }
+}
+
+fn is_new(view: &MachinesContext) -> bool {
+    view.story.timeline().lines.is_empty() && view.now == Ms::ZERO
 }
 
 /// A slow write may arrive in the very second of another step. The sentence then tells both.
