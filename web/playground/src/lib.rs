@@ -27,7 +27,7 @@ pub use islands::{
     connections::ConnectionsIsland,
     figure::FigureIsland,
     interview::{InterviewData, InterviewIsland},
-    lab::{EditedFigure, Given, LabIsland, LabProps, Opened, cases, model},
+    lab::{EditedFigure, Given, LabIsland, LabProps, Opened, cases, model, story_to_edit},
     level::{LevelData, LevelIsland},
     quiz::{self, QuizData, QuizIsland, SelfTestData, question_svg},
 };

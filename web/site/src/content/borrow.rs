@@ -11,11 +11,14 @@ use crate::{
         lesson_reader,
         level::{self, Filed},
         link::{self, Target},
-        shelf, spot, syntax,
+        shelf::{self, Shelf},
+        spot, syntax,
     },
     problem::Problem,
 };
+use fencelab::{timeline, wording::Lang};
 use fencelab_lesson::{Words, bilingual, question::Question};
+use fencelab_playground::story_to_edit;
 use pulldown_cmark::{Event, Tag};
 use std::{collections::BTreeSet, path::Path};
 
@@ -47,7 +50,12 @@ fn lab(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
         book.borrowed.extend(["syntax/", "lab/"].map(str::to_owned));
     }
     if book.shelf.is_none() {
-        book.shelf = shelf::read(lessons, course)?;
+        book.shelf = shelf::read(lessons, course)?.map(|ours| Shelf {
+            start: Words::of(|lang| {
+                first_story(book, lang).unwrap_or_else(|| ours.start.in_lang(lang).to_owned())
+            }),
+            ..ours
+        });
         book.borrowed.extend(["lab/", "lab/sql/"].map(str::to_owned));
         if book.cases.is_empty() {
             book.cases = cases::read(lessons, course)?;
@@ -57,6 +65,19 @@ fn lab(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {
         shelf.sections.push(shelf::of_syntax(&book.syntax));
     }
     Ok(())
+}
+
+/// The lessons' first figure in which something happens. A prediction would give its answer away.
+fn first_story(book: &Book, lang: Lang) -> Option<String> {
+    book.lessons.iter().find_map(|lesson| {
+        lesson.prose(lang).shown("timeline").find_map(|shown| {
+            let (name, text) = lesson.timeline(shown, lang)?;
+            let names = lesson.setup(name, text, lang).ok()?.names;
+            let parsed = timeline::parse(text);
+            let has_events = parsed.is_readable() && !parsed.timeline.lines.is_empty();
+            has_events.then(|| story_to_edit(text, &names))
+        })
+    })
 }
 
 fn terms(book: &mut Book, lessons: &Path, course: &Root) -> Result<(), Problem> {

@@ -75,6 +75,8 @@ fn a_copy_has_each_figure_that_it_shows_and_none_of_our_history() {
     for path in site.keys().filter(is_of_lesson) {
         assert!(!site[path].contains("price"), "{path} has a price");
     }
+    let lab = &site["en/lab/index.html"];
+    assert!(lab.contains("seat 90") && !lab.contains("price 90"), "the lab opens with the lesson");
 }
 
 #[test]

@@ -24,7 +24,7 @@ mod share;
 mod text;
 mod trace;
 
-pub use figure_editor::figure_story::EditedFigure;
+pub use figure_editor::figure_story::{EditedFigure, story_to_edit};
 pub use props::LabProps;
 pub use share::{Given, Opened};
 

@@ -47,7 +47,7 @@ impl EditedFigure {
 
     /// The story with its section as the first line, by which the lab calls its draft.
     fn named_story(&self, text: &str) -> String {
-        let story = story(text, &self.names);
+        let story = story_to_edit(text, &self.names);
         if self.section.is_empty() { story } else { format!("# {}\n{story}", self.section) }
     }
 
@@ -65,7 +65,8 @@ impl EditedFigure {
 }
 
 /// A lesson's timeline with the names of its picture. Its comments and expectations would be untrue after an edit.
-fn story(text: &str, names: &[(String, String)]) -> String {
+#[must_use]
+pub fn story_to_edit(text: &str, names: &[(String, String)]) -> String {
     let mut parsed = parse(text);
     for span in remarks(&parsed).into_iter().rev() {
         let shorter = Edit { span, text: String::new() }.apply(parsed.text());
