@@ -317,10 +317,8 @@ test("reveal.js", async () => {
   const slides = [`## Steps\n\n\`\`\`timeline\n${narrated}\`\`\``, `## Drag\n\n${FIGURE}`, INCLUDED];
   const place = projectWith([VITE, "reveal.js@6.0.2"], {
     "site/dot.svg": DOT,
-    "site/index.html": `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,">
-      <link rel="stylesheet" href="reveal.css"><link rel="stylesheet" href="theme/white.css">
-      <div class="reveal"><div class="slides"><section data-markdown><textarea data-template>\n${slides.join("\n\n---\n\n")}</textarea></section></div></div>
-      <script src="reveal.js"></script><script src="plugin/markdown.js"></script>${example("fencelabQuiz.reveal")}`,
+    "site/notes.md": slides.join("\n\n---\n\n"),
+    "site/index.html": example("fencelabQuiz.reveal").replace("<link", '<link rel="icon" href="data:,"><link'),
   });
   cpSync(join(place, "node_modules/reveal.js/dist"), join(place, "site"), { recursive: true });
   cpSync(join(place, "node_modules/fencelab/script/quiz.js"), join(place, "site/quiz.js"));
