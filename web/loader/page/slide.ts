@@ -5,7 +5,7 @@ export const PAGE_KEYS = ["PageDown", "PageUp"];
 
 // Where all keys are for typing.
 const TYPED = "textarea, select, [contenteditable], input:not([type='radio'], [type='checkbox'])";
-const LAB = "[data-part=lab]";
+const LAB = "fencelab-timeline[data-part=lab]";
 
 // The other keys that go on or back, each with the controls in which it does something of its own.
 const OTHER_KEYS: Record<string, string> = {
@@ -13,6 +13,9 @@ const OTHER_KEYS: Record<string, string> = {
   ArrowLeft: `${TYPED}, ${LAB}, input, [role=slider]`,
   " ": `${TYPED}, ${LAB}, input, button, summary`,
 };
+
+// Whether a control has the focus only because it has just been clicked.
+let hasClickFocus = false;
 
 // `place` counts the steps or the quotes from 0.
 export type Stage = { kind: "question" | "outcome" | "answer" } | { kind: "step" | "quote"; place: number };
@@ -56,7 +59,7 @@ export function direction(event: KeyboardEvent): number {
   const controls = PAGE_KEYS.includes(event.key) ? TYPED : OTHER_KEYS[event.key];
   if (controls === undefined || event.ctrlKey || event.metaKey || event.altKey) return 0;
   const [target] = event.composedPath() as Partial<Element>[];
-  if (target?.closest?.(controls)) return 0;
+  if (target?.closest?.(hasClickFocus ? `${TYPED}, ${LAB}` : controls)) return 0;
   return ["PageUp", "ArrowLeft"].includes(event.key) === event.shiftKey ? 1 : -1;
 }
 
@@ -64,7 +67,12 @@ export function direction(event: KeyboardEvent): number {
 export function leaveKeysToSlides({ currentTarget: area, detail }: MouseEvent): void {
   // A key's click has no `detail`.
   if (detail === 0) return;
-  setTimeout(() => (area as Element).querySelector<HTMLElement>(`:focus:not(${TYPED}, ${LAB} *)`)?.blur());
+  // The click may still move the focus, and a browser handles a quick key before a timer.
+  hasClickFocus = true;
+  setTimeout(() => {
+    (area as Element).querySelector<HTMLElement>(`:focus:not(${TYPED}, ${LAB} *)`)?.blur();
+    hasClickFocus = false;
+  });
 }
 
 // Gives an element the largest `--zoom` at which it fits. Returns whether any does.
