@@ -113,6 +113,9 @@ test("on a slide, the deck's keys show one sentence at a time, and then reach th
   assert.ok(height > 540 && height <= 601, `the figure is ${height} pixels high`);
   await tab.keyboard.press("ArrowLeft");
   await figure.locator("[data-shown]", { hasText: "A wakes up" }).waitFor();
+
+  await tab.pdf();
+  assert.equal(await stepOf(figure), 5, "printing leaves the slide at its step");
 });
 
 test("a slide without captions keeps its outcome for the second key, and a hidden slide takes none", async (context) => {

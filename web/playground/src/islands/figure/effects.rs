@@ -69,6 +69,7 @@ pub(super) fn use_page_requests(view: &FigureContext<'_>) {
     });
 
     use_window_event("beforeprint", view.dispatch.reform(|_| Action::Print));
+    use_window_event("afterprint", view.dispatch.reform(|_| Action::Printed));
 }
 
 /// Tells the page about each change of the text, and about the step that's shown.

@@ -13,6 +13,8 @@ pub(super) struct State {
     pub is_editor_open: bool,
     /// What the reader has typed, while that has an error. The picture keeps the last text that had none.
     pub broken_text: Option<String>,
+    /// The figure that comes back after printing, so that the screen gives no ending away.
+    before_print: Option<Rc<Figure>>,
 }
 
 pub(super) enum Action {
@@ -27,6 +29,7 @@ pub(super) enum Action {
     HideOutcome(bool),
     /// The page is about to be printed.
     Print,
+    Printed,
 }
 
 impl State {
@@ -41,7 +44,7 @@ impl State {
             }
             None => Rc::new(of_page.asked_at(props.deciding)),
         };
-        Self { figure, is_editor_open: false, broken_text: None }
+        Self { figure, is_editor_open: false, broken_text: None, before_print: None }
     }
 
     /// What the text area shows. It follows the slider and the switch.
@@ -92,7 +95,14 @@ impl State {
     /// An empty picture would be of no use on paper.
     fn prepare_for_print(&mut self) {
         if steps::shown_number(&self.figure) == Some(0) {
+            self.before_print = Some(self.figure.clone());
             self.control(Act::Stop);
+        }
+    }
+
+    fn restore_after_print(&mut self) {
+        if let Some(figure) = self.before_print.take() {
+            self.figure = figure;
         }
     }
 
@@ -115,6 +125,7 @@ impl Reducible for State {
             Action::ShowStep(step) => next.show_step(step),
             Action::HideOutcome(is_hidden) => next.hide_outcome(is_hidden),
             Action::Print => next.prepare_for_print(),
+            Action::Printed => next.restore_after_print(),
         }
         // Yew renders nothing if it gets the same `Rc` back.
         if next.is_same_as(&self) { self } else { Rc::new(next) }

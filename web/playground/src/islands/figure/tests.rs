@@ -31,6 +31,7 @@ fn drag() -> Action {
 fn a_narrated_figure_starts_empty_unless_it_is_static_or_printed() {
     assert_eq!(step(&after([])), Some(0));
     assert_eq!(step(&after([Action::Print])), None);
+    assert_eq!(step(&after([Action::Print, Action::Printed])), Some(0));
     assert_eq!(step(&after([Action::ShowStep(Some(2)), Action::Print])), Some(2));
     assert_eq!(step(&State::new(&FigureProps { still: true, ..props(NARRATED) })), None);
 }
