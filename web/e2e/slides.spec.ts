@@ -112,6 +112,17 @@ test("the room's choice has a letter, and the next class doesn't see it", async 
   await expect(slide.locator("[data-awake] .fl-choices")).toBeVisible();
 });
 
+test("after a click, each key goes on, wherever the figure puts the focus", async ({ page }) => {
+  const vote = await open(page, "en", "s2-2");
+  await vote.locator("[data-awake] .fl-choice-text").first().click();
+  const stages = await stagesOf(vote);
+  for (let place = 1; place < stages.length; place += 1) {
+    await page.keyboard.press(place % 2 === 0 ? " " : "ArrowRight");
+    await expect(vote).toHaveAttribute("data-stage", stages[place] ?? "");
+    if (stages[place] === "step") await expectStage(vote, "step", place);
+  }
+});
+
 test("the room schedules two connections", async ({ page }) => {
   const slide = await open(page, "en", "s6-2");
   await slide.getByRole("button", { name: "Run as B" }).click();

@@ -14,8 +14,8 @@ const OTHER_KEYS: Record<string, string> = {
   " ": `${TYPED}, ${LAB}, input, button, summary`,
 };
 
-// Whether a control has the focus only because it has just been clicked.
-let hasClickFocus = false;
+// From a click until the next Tab, the presenter hasn't chosen the control that has the focus, and means no key for it.
+let hasClicked = false;
 
 // `place` counts the steps or the quotes from 0.
 export type Stage = { kind: "question" | "outcome" | "answer" } | { kind: "step" | "quote"; place: number };
@@ -59,20 +59,24 @@ export function direction(event: KeyboardEvent): number {
   const controls = PAGE_KEYS.includes(event.key) ? TYPED : OTHER_KEYS[event.key];
   if (controls === undefined || event.ctrlKey || event.metaKey || event.altKey) return 0;
   const [target] = event.composedPath() as Partial<Element>[];
-  if (target?.closest?.(hasClickFocus ? `${TYPED}, ${LAB}` : controls)) return 0;
+  if (target?.closest?.(hasClicked ? `${TYPED}, ${LAB}` : controls)) return 0;
   return ["PageUp", "ArrowLeft"].includes(event.key) === event.shiftKey ? 1 : -1;
 }
 
 // After a click on a choice, a button or a slider, the arrows and the space bar still go on.
-export function leaveKeysToSlides({ currentTarget: area, detail }: MouseEvent): void {
-  // A key's click has no `detail`.
-  if (detail === 0) return;
-  // The click may still move the focus, and a browser handles a quick key before a timer.
-  hasClickFocus = true;
-  setTimeout(() => {
-    (area as Element).querySelector<HTMLElement>(`:focus:not(${TYPED}, ${LAB} *)`)?.blur();
-    hasClickFocus = false;
-  });
+export function leaveKeysToSlides(area: HTMLElement, options: AddEventListenerOptions = {}): void {
+  const followClick = ({ detail }: MouseEvent): void => {
+    // A key's click has no `detail`.
+    if (detail === 0) return;
+    hasClicked = true;
+    // A slider would use an arrow key before somebody else's deck sees it.
+    setTimeout(() => area.querySelector<HTMLElement>(`:focus:not(${TYPED}, ${LAB} *)`)?.blur());
+  };
+  const followTab = ({ key }: KeyboardEvent): void => {
+    if (key === "Tab") hasClicked = false;
+  };
+  area.addEventListener("click", followClick, options);
+  addEventListener("keydown", followTab, { ...options, capture: true });
 }
 
 // Gives an element the largest `--zoom` at which it fits. Returns whether any does.

@@ -71,7 +71,7 @@ export function open(slides: HTMLElement, tools: Tools): void {
   };
   // Before a handle of a figure gets them.
   addEventListener("keydown", turn, true);
-  slides.addEventListener("click", leaveKeysToSlides);
+  leaveKeysToSlides(slides);
   for (const [place, slide] of all.entries()) {
     slide.querySelector("a.next")?.addEventListener("click", (event) => {
       // In a frame, the browser would scroll the page around it, too.

@@ -1,6 +1,7 @@
 // What both elements do to live in a stranger's page.
 
 import { watchColour } from "../../loader/frame/theme";
+import { direction } from "../../loader/page/slide";
 import { isElement } from "./content";
 import { make } from "./dom";
 
@@ -25,10 +26,10 @@ export function fillRoot(root: ShadowRoot, page: HTMLElement, onColourChange: ()
   page.addEventListener("keydown", (event) => {
     if (!isElement(event.target)) return;
     // Only on a slide does a key that nothing has used go on to the next page.
-    const isOnSlide = page.hasAttribute("data-stage") || root.host.closest(".reveal") !== null;
+    const isOnSlide = page.matches("[data-stage], .fl-on-slide");
     const isUsed = !isOnSlide || event.defaultPrevented || event.target.matches("input, [role=slider]");
     // They also have shortcuts on letters and on the space bar.
-    const isTyped = event.target.matches("textarea");
+    const isTyped = event.target.matches("textarea") || (event.key === " " && direction(event) === 0);
     if (isTyped || (isUsed && event.key.startsWith("Arrow"))) event.stopPropagation();
   });
 }

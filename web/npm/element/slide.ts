@@ -40,8 +40,8 @@ export class Slide {
 
     const { signal } = this.#listening;
     addEventListener("keydown", this.#useKey, { capture: true, signal });
-    addEventListener("beforeprint", () => this.#stages?.show(this.#stages.outcome), { signal });
-    card.addEventListener("click", leaveKeysToSlides, { signal });
+    addEventListener("beforeprint", this.#printOutcome, { signal });
+    leaveKeysToSlides(card, { signal });
     this.#sizes.observe(host);
     this.#sizes.observe(card);
     this.#mark();
@@ -96,6 +96,13 @@ export class Slide {
     if (by === 0 || !this.#isShown() || !this.#stages?.move(by)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
+  };
+
+  readonly #printOutcome = (): void => {
+    if (!this.#stages) return;
+    const { at, outcome } = this.#stages;
+    this.#stages.show(outcome);
+    addEventListener("afterprint", () => this.#stages?.show(at), { once: true });
   };
 
   #isShown(): boolean {

@@ -314,7 +314,7 @@ test("mdBook", () =>
 
 test("reveal.js", async () => {
   const narrated = example("<fencelab-timeline editable>").replace(/<.*>\n/g, "");
-  const slides = [`## Steps\n\n\`\`\`timeline\n${narrated}\`\`\``, `## Drag\n\n${FIGURE}`, INCLUDED];
+  const slides = [`## Steps\n\n\`\`\`timeline\n${narrated}\`\`\``, `## Drag\n\n${FIGURE}`, INCLUDED, "## The end"];
   const place = projectWith([VITE, "reveal.js@6.0.2"], {
     "site/dot.svg": DOT,
     "site/notes.md": slides.join("\n\n---\n\n"),
@@ -341,9 +341,23 @@ test("reveal.js", async () => {
     await figure.locator(":focus").waitFor({ state: "detached" });
     await tab.keyboard.press("ArrowRight");
     assert.equal(await slide(), 2);
+
+    // The space bar chooses an option that has the focus. After a click on one, an arrow turns the slide instead.
+    const quiz = tab.locator("fencelab-quiz");
+    const option = quiz.locator("input[value=a]");
+    await tab.keyboard.press("Tab");
+    await option.press(" ");
+    assert.deepEqual([await option.isChecked(), await slide()], [true, 2]);
+    await option.click();
+    await quiz.locator(":focus").waitFor({ state: "detached" });
+    await tab.keyboard.press("ArrowRight");
+    assert.deepEqual([await option.isChecked(), await slide()], [true, 3]);
+    await tab.keyboard.press("ArrowLeft");
+
     await answers(tab, figure);
-    const quiz = await tab.locator("fencelab-quiz").boundingBox();
-    assert.ok(quiz.y >= 0 && quiz.y + quiz.height <= tab.viewportSize().height);
+    const box = await quiz.boundingBox();
+    assert.ok(box.y >= 0 && box.y + box.height <= tab.viewportSize().height);
+    await tab.waitForFunction((element) => element.scrollHeight <= element.clientHeight, await quiz.elementHandle());
     await tab.keyboard.press("ArrowLeft");
     assert.equal(await slide(), 1);
   });

@@ -1,6 +1,6 @@
 // A plugin for reveal.js: starts the blocks of its Markdown, and gives each figure the attribute `slide`.
 
-import { zoomToFit } from "../../../loader/page/slide";
+import { leaveKeysToSlides, zoomToFit } from "../../../loader/page/slide";
 import { make } from "../dom";
 import { startCodeBlocks } from "./code-blocks";
 
@@ -38,20 +38,25 @@ function keptBlock({ lang = "", text }: { lang?: string; text: string }): string
 
 async function start(deck: Deck): Promise<void> {
   for (const element of await startCodeBlocks(deck.getRevealElement())) {
-    if (element.localName === "fencelab-timeline") element.setAttribute("slide", "");
-    if (!element.matches("section > :only-of-type")) continue;
     // With this class, reveal.js gives it the height that the rest of its slide leaves.
-    element.classList.add("r-stretch");
-    if (element.localName === "fencelab-quiz") keepOnSlide(element);
+    if (element.matches("section > :only-of-type")) element.classList.add("r-stretch");
+    if (element.localName === "fencelab-timeline") element.setAttribute("slide", "");
+    else putOnSlide(element);
   }
   deck.layout();
 }
 
-// A quiz grows with its feedback, and a presenter's remote control can't scroll. So the quiz shrinks, and scrolls only if
-// it would get too small.
-function keepOnSlide(quiz: Element): void {
+function putOnSlide(quiz: Element): void {
   const page = quiz.shadowRoot?.querySelector<HTMLElement>(".fl-page");
   if (!page) return;
+  page.classList.add("fl-on-slide");
+  leaveKeysToSlides(page);
+  if (quiz.matches(".r-stretch")) keepOnSlide(quiz, page);
+}
+
+// A quiz grows with its feedback, and a presenter's remote control can't scroll. So the quiz shrinks, and scrolls only if
+// it would get too small.
+function keepOnSlide(quiz: Element, page: HTMLElement): void {
   quiz.setAttribute("style", "overflow-y: auto; margin-block: 0");
   page.style.zoom = "var(--zoom, 1)";
 
