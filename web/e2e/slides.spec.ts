@@ -121,6 +121,10 @@ test("after a click, each key goes on, wherever the figure puts the focus", asyn
     await expect(vote).toHaveAttribute("data-stage", stages[place] ?? "");
     if (stages[place] === "step") await expectStage(vote, "step", place);
   }
+
+  await vote.getByRole("slider").locator(".fl-reach").click();
+  await page.keyboard.press("ArrowRight");
+  await expectOnScreen(page.locator("#s2-2 + section"));
 });
 
 test("the room schedules two connections", async ({ page }) => {

@@ -134,8 +134,9 @@ export class SlideFigure {
     this.#mark({ kind: result?.textContent ? "outcome" : "question" });
   }
 
+  // After a drag at a later stage, the keys go on from there.
   #skipToOutcome(): void {
-    this.stages.at = this.stages.outcome;
+    this.stages.at = Math.max(this.stages.at, this.stages.outcome);
     this.#mark({ kind: "outcome" });
   }
 }
