@@ -116,6 +116,8 @@ test("on a slide, the deck's keys show one sentence at a time, and then reach th
 
   await tab.pdf();
   assert.equal(await stepOf(figure), 5, "printing leaves the slide at its step");
+  await tab.emulateMedia({ media: "print" });
+  assert.equal(await figure.locator(".fl-do:visible").innerText(), "Whose write stays?");
 });
 
 test("a slide without captions keeps its outcome for the second key, and a hidden slide takes none", async (context) => {
