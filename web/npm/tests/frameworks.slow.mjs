@@ -336,6 +336,8 @@ test("reveal.js", async () => {
       await tab.keyboard.press("ArrowRight");
       assert.equal(await slide(), expected);
     }
+    // A drag would miss the slider while its slide is still moving in.
+    await tab.waitForFunction("document.getAnimations().length === 0");
     await shortenPause(figure);
     // The slider gives the keys back to the deck just after the click.
     await figure.locator(":focus").waitFor({ state: "detached" });
