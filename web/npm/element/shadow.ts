@@ -26,7 +26,7 @@ export function fillRoot(root: ShadowRoot, page: HTMLElement, onColourChange: ()
   page.addEventListener("keydown", (event) => {
     if (!isElement(event.target)) return;
     // Only on a slide does a key that nothing has used go on to the next page.
-    const isOnSlide = page.matches("[data-stage], .fl-on-slide");
+    const isOnSlide = page.hasAttribute("data-stage") || root.host.closest(".reveal") !== null;
     const isUsed = !isOnSlide || event.defaultPrevented || event.target.matches("input, [role=slider]");
     // They also have shortcuts on letters and on the space bar.
     const isTyped = event.target.matches("textarea") || (event.key === " " && direction(event) === 0);
