@@ -14,7 +14,7 @@ const OTHER_KEYS: Record<string, string> = {
   " ": `${TYPED}, ${LAB}, input, button, summary`,
 };
 
-// From a click until the next Tab, the presenter hasn't chosen the control that has the focus, and means no key for it.
+// True from a click until the next Tab. Meanwhile, the slides get the keys, even if a control has the focus.
 let hasClicked = false;
 
 // `place` counts the steps or the quotes from 0.
@@ -24,7 +24,8 @@ export type Stage = { kind: "question" | "outcome" | "answer" } | { kind: "step"
 export class Stages {
   readonly #all: Stage[];
   readonly #draw: (stage: Stage) => void;
-  readonly outcome: number;
+  readonly hasSteps: boolean;
+  readonly outcomeAt: number;
   // Setting this draws nothing. It's for a figure that has gone to a stage by itself.
   at = 0;
 
@@ -32,7 +33,8 @@ export class Stages {
     const steps = Array.from({ length: stepCount }, (_, place): Stage => ({ kind: "step", place }));
     this.#all = [{ kind: "question" }, ...steps, { kind: "outcome" }, ...later];
     this.#draw = draw;
-    this.outcome = stepCount + 1;
+    this.hasSteps = stepCount > 0;
+    this.outcomeAt = stepCount + 1;
   }
 
   get kind(): Stage["kind"] {

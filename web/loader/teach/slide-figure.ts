@@ -136,7 +136,7 @@ export class SlideFigure {
 
   // After a drag at a later stage, the keys go on from there.
   #skipToOutcome(): void {
-    this.stages.at = Math.max(this.stages.at, this.stages.outcome);
+    this.stages.at = Math.max(this.stages.at, this.stages.outcomeAt);
     this.#mark({ kind: "outcome" });
   }
 }

@@ -28,9 +28,10 @@ export function fillRoot(root: ShadowRoot, page: HTMLElement, onColourChange: ()
     // Only on a slide does a key that nothing has used go on to the next page.
     const isOnSlide = page.hasAttribute("data-stage") || root.host.closest(".reveal") !== null;
     const isUsed = !isOnSlide || event.defaultPrevented || event.target.matches("input, [role=slider]");
-    // They also have shortcuts on letters and on the space bar.
-    const isTyped = event.target.matches("textarea") || (event.key === " " && direction(event) === 0);
-    if (isTyped || (isUsed && event.key.startsWith("Arrow"))) event.stopPropagation();
+    // mdBook and slides also have shortcuts on letters and on the space bar.
+    const isTyped = event.target.matches("textarea");
+    const pressesControl = event.key === " " && direction(event) === 0;
+    if (isTyped || pressesControl || (isUsed && event.key.startsWith("Arrow"))) event.stopPropagation();
   });
 }
 

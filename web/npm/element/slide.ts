@@ -31,7 +31,6 @@ export class Slide {
   readonly #listening = new AbortController();
   // Known once the figure has reported its steps.
   #stages: Stages | undefined;
-  #hasSteps = false;
 
   constructor(host: HTMLElement, card: HTMLElement, figure: SlideFigure) {
     this.#host = host;
@@ -58,8 +57,8 @@ export class Slide {
   // A figure without captions has two stages: the story without its outcome, and with it.
   follow({ step, count }: FencelabStep, isChinese: boolean): void {
     const stages = new Stages(count, [], (stage) => this.#draw(stage));
-    this.#hasSteps = count > 0;
-    stages.at = this.#hasSteps ? (step ?? stages.outcome) : Math.min(this.#stages?.at ?? 0, stages.outcome);
+    if (stages.hasSteps) stages.at = step ?? stages.outcomeAt;
+    else stages.at = Math.min(this.#stages?.at ?? 0, stages.outcomeAt);
     this.#stages = stages;
 
     const [back = "", next = ""] = LABELS[isChinese ? "zh" : "en"];
@@ -71,14 +70,14 @@ export class Slide {
 
   #draw(stage: Stage): void {
     const step = stage.kind === "step" ? stage.place + 1 : 0;
-    if (this.#hasSteps) this.#figure.showStep(stage.kind === "outcome" ? null : step);
+    if (this.#stages?.hasSteps) this.#figure.showStep(stage.kind === "outcome" ? null : step);
     this.#mark();
   }
 
   #mark(): void {
     const kind = this.#stages?.kind ?? "question";
     this.#card.dataset["stage"] = kind;
-    if (this.#stages) this.#figure.hideOutcome(!this.#hasSteps && kind !== "outcome");
+    if (this.#stages) this.#figure.hideOutcome(!this.#stages.hasSteps && kind !== "outcome");
     this.#back.ariaDisabled = kind === "question" ? "true" : null;
     this.#next.ariaDisabled = kind === "outcome" ? "true" : null;
   }
@@ -100,8 +99,8 @@ export class Slide {
 
   readonly #printOutcome = (): void => {
     if (!this.#stages) return;
-    const { at, outcome } = this.#stages;
-    this.#stages.show(outcome);
+    const { at, outcomeAt } = this.#stages;
+    this.#stages.show(outcomeAt);
     addEventListener("afterprint", () => this.#stages?.show(at), { once: true });
   };
 

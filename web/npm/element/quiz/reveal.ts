@@ -51,12 +51,12 @@ function putOnSlide(quiz: Element): void {
   if (!page) return;
   page.classList.add("fl-on-slide");
   leaveKeysToSlides(page);
-  if (quiz.matches(".r-stretch")) keepOnSlide(quiz, page);
+  if (quiz.matches(".r-stretch")) shrinkToFit(quiz, page);
 }
 
 // A quiz grows with its feedback, and a presenter's remote control can't scroll. So the quiz shrinks, and scrolls only if
 // it would get too small.
-function keepOnSlide(quiz: Element, page: HTMLElement): void {
+function shrinkToFit(quiz: Element, page: HTMLElement): void {
   quiz.setAttribute("style", "overflow-y: auto; margin-block: 0");
   page.style.zoom = "var(--zoom, 1)";
 
